@@ -1,8 +1,11 @@
 //! The live view's figures. They have the series and formulas of the reports, so the two cannot disagree.
 
+mod recent;
+
+pub use recent::RecentLegs;
+
 use crate::aggregates::{Aggregate, GroupingSet, Part, RowReader, Sections, State, Tally};
 use crate::dictionary::Series;
-use crate::facts::{Leg, Observed, Values};
 use crate::period::{QUARTER_MS, floor};
 use crate::{Dimension, Fraction, Measure, Time, throttle};
 use channels::Channel;
@@ -87,31 +90,6 @@ impl Totals {
     pub fn fractions(&self, measures: &[Measure]) -> BTreeMap<Measure, Fraction> {
         measures.iter().map(|measure| (*measure, self.fraction(*measure))).collect()
     }
-}
-
-/// Adds the legs that started within some minutes. It reads the facts, since aggregates have only whole quarter-hours.
-pub async fn add_recent(
-    db: &Db,
-    domain: &str,
-    time: Range<i64>,
-    mut totals: BTreeMap<QueueChannel, Totals>,
-) -> Result<BTreeMap<QueueChannel, Totals>> {
-    let columns = Leg::SELECTED;
-    let sql = format!(
-        "SELECT f.queue, {columns} FROM leg f WHERE f.domain = $1 AND f.waiting_at >= $2 AND f.waiting_at < $3"
-    );
-    let legs: Vec<(String, Leg)> = db.all(&sql, args![domain, time.start, time.end]).await?;
-    throttle::compute(move || {
-        for (queue, leg) in legs {
-            let Some(channel) = Channel::from_word(&leg.channel) else { continue };
-            let mut values = Values::default();
-            leg.observe(&mut values);
-            let parts = SERIES.iter().map(|series| values.get(*series).map(Part::single));
-            totals.entry(QueueChannel { queue, channel }).or_default().add_parts(parts);
-        }
-        Ok(totals)
-    })
-    .await
 }
 
 /// The legs that started on one day.

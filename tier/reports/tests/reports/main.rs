@@ -13,6 +13,7 @@ mod lists;
 mod measures;
 mod quality;
 mod random_history;
+mod recent_legs;
 mod recording;
 mod rounds;
 mod support;
