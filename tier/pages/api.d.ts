@@ -2225,6 +2225,91 @@ has_profile: boolean,
  */
 repeats_are_safe: boolean, };
 
+/**
+ * What can be sent through some touchpoints.
+ */
+type CapabilitySet = { channel: Channel, files: FileRules,
+/**
+ * The most characters in a reply.
+ */
+text_max: number,
+/**
+ * The most characters in one message at the provider. A longer reply is split.
+ */
+part_max: number,
+/**
+ * Whether a text is billed in the segments of SMS.
+ */
+has_segments: boolean,
+/**
+ * The buttons below a text.
+ */
+buttons: Buttons,
+/**
+ * A flow's pictures and cards.
+ */
+cards: CardLimits,
+/**
+ * The most files in a reply.
+ */
+files_max: number,
+/**
+ * Whether the text is sent first, and then each file as a separate message.
+ */
+sends_files_apart: boolean,
+/**
+ * The kinds of file that the provider can send. Empty means all.
+ */
+file_kinds: Array<FileKind>,
+/**
+ * The largest file that a touchpoint may allow.
+ */
+file_bytes_max: number,
+/**
+ * The largest file where a touchpoint names none.
+ */
+file_bytes_default: number,
+/**
+ * Whether replies are e-mails: they have a subject, recipients and formatting, and can be forwards.
+ */
+has_letters: boolean,
+/**
+ * How long after a customer's message agents may reply. `None` means without limit.
+ */
+reply_window_ms: number | null,
+/**
+ * Whether its provider keeps approved templates, which may be sent outside that time.
+ */
+has_templates: boolean,
+/**
+ * Whether an agent may start a conversation.
+ */
+agent_may_begin: boolean,
+/**
+ * The kind of address that such a conversation goes to.
+ */
+address_kind: AddressKind,
+/**
+ * Whether the customer is told that an agent has read a message.
+ */
+sends_receipts: boolean,
+/**
+ * Whether its conversations are telephone calls, in which nothing is written to the customer.
+ */
+has_calls: boolean,
+/**
+ * Whether its provider is asked for the name of a customer who comes without one.
+ */
+asks_names: boolean,
+/**
+ * Whether its provider keeps a profile of the company.
+ */
+has_profile: boolean,
+/**
+ * Whether sending is idempotent: a message that is sent twice with one id arrives once.
+ */
+repeats_are_safe: boolean, };
+
 type Card = { contact: Contact, addresses: Array<Address>, unattached: Array<Unattached>, block: Block | null, company: Company | null, held?: Held, };
 
 /**
@@ -3372,9 +3457,17 @@ request_id: string, };
 type Direction = "in" | "out" | "standing";
 
 /**
- * The facts that all screens use.
+ * The facts that all screens use, as a page puts them together. The pages of released versions get this whole.
  */
-type Directory = { user: User,
+type Directory = {
+/**
+ * By touchpoint, where it has a connector.
+ */
+carriage: { [key in string]: TouchpointCapabilities },
+/**
+ * The hash of the shared part.
+ */
+shared: string, now: number, user: User,
 /**
  * The rights that the user holds in this domain, and where.
  */
@@ -3394,15 +3487,7 @@ agent: string, domain: Domain,
 /**
  * All that the user may open.
  */
-domains: Array<Domain>, queues: Array<Resource>, touchpoints: Array<Resource>, teams: Array<TeamName>,
-/**
- * The domain's own. Without any, the desk offers its default ones.
- */
-statuses: Array<AgentStatus>,
-/**
- * The touchpoints at which an agent can start a written conversation.
- */
-apps: Array<string>,
+domains: Array<Domain>,
 /**
  * The lines at which the user's agent can call, its likeliest first.
  */
@@ -3411,14 +3496,6 @@ lines: Array<CallLine>,
  * The user's extension or number, as it was typed; optional.
  */
 phone: string, browser_phone: BrowserPhone,
-/**
- * By touchpoint, where it has a connector.
- */
-carriage: { [key in string]: TouchpointCapabilities },
-/**
- * The channels whose conversations can wait in an inbox.
- */
-inbox_channels: Array<Channel>,
 /**
  * For administrators: the touchpoints with a lasting failure.
  */
@@ -3434,7 +3511,27 @@ daily_limit_until: number | null,
 /**
  * For administrators: whether a restore awaits them.
  */
-has_restore_notice: boolean,
+has_restore_notice: boolean, has_companies: boolean,
+/**
+ * The swaps that wait for the user's answer. Absent without a desk or a published week.
+ */
+swap_offers: number | null, public_url: string | null,
+/**
+ * The version of the pages.
+ */
+version: string, queues: Array<Resource>, touchpoints: Array<Resource>, teams: Array<TeamName>,
+/**
+ * The domain's own. Without any, the desk offers its default ones.
+ */
+statuses: Array<AgentStatus>,
+/**
+ * The touchpoints at which an agent can start a written conversation.
+ */
+apps: Array<string>,
+/**
+ * The channels whose conversations can wait in an inbox.
+ */
+inbox_channels: Array<Channel>,
 /**
  * The connections whose records stand beside a conversation.
  */
@@ -3446,19 +3543,11 @@ searches_messages: boolean,
 /**
  * The typed fields of cases, contacts and companies, in their order.
  */
-fields: Array<CustomField>, has_companies: boolean, has_sla_policies: boolean, has_scorecards: boolean,
+fields: Array<CustomField>, has_sla_policies: boolean, has_scorecards: boolean,
 /**
  * Absent while the domain has neither articles nor a model.
  */
 assistance: DeskAssistance | null, has_articles: boolean, has_forecast: boolean, has_published_week: boolean,
-/**
- * The swaps that wait for the user's answer. Absent without a desk or a published week.
- */
-swap_offers: number | null, public_url: string | null, now: number,
-/**
- * The version of the pages.
- */
-version: string,
 /**
  * Whether a conversation can have runs or links.
  */
@@ -10006,6 +10095,55 @@ name: string, result: CheckResult,
 detail: string, };
 
 /**
+ * The shared part, as a page fetches it.
+ */
+type SharedDirectory = {
+/**
+ * Most touchpoints have the same ones.
+ */
+capability_sets: Array<CapabilitySet>,
+/**
+ * By touchpoint, where it has a connector.
+ */
+senders: { [key in string]: TouchpointSender }, queues: Array<Resource>, touchpoints: Array<Resource>, teams: Array<TeamName>,
+/**
+ * The domain's own. Without any, the desk offers its default ones.
+ */
+statuses: Array<AgentStatus>,
+/**
+ * The touchpoints at which an agent can start a written conversation.
+ */
+apps: Array<string>,
+/**
+ * The channels whose conversations can wait in an inbox.
+ */
+inbox_channels: Array<Channel>,
+/**
+ * The connections whose records stand beside a conversation.
+ */
+crms: Array<Crm>,
+/**
+ * Whether a search finds the words of messages.
+ */
+searches_messages: boolean,
+/**
+ * The typed fields of cases, contacts and companies, in their order.
+ */
+fields: Array<CustomField>, has_sla_policies: boolean, has_scorecards: boolean,
+/**
+ * Absent while the domain has neither articles nor a model.
+ */
+assistance: DeskAssistance | null, has_articles: boolean, has_forecast: boolean, has_published_week: boolean,
+/**
+ * Whether a conversation can have runs or links.
+ */
+has_rules: boolean,
+/**
+ * Whether agents may run a rule.
+ */
+has_manual_rules: boolean, };
+
+/**
  * A part of a shift in which the person serves no queue.
  */
 type ShiftBreak = {
@@ -10953,10 +11091,6 @@ type ToneRequest = { conversation: ConversationId, text: string, tone: ReplyTone
  */
 type TouchpointCapabilities = { channel: Channel, files: FileRules,
 /**
- * The link by which a customer starts to write to it; optional.
- */
-link: string,
-/**
  * The most characters in a reply.
  */
 text_max: number,
@@ -11036,6 +11170,36 @@ has_profile: boolean,
  * Whether sending is idempotent: a message that is sent twice with one id arrives once.
  */
 repeats_are_safe: boolean,
+/**
+ * Its place among the sets of capabilities.
+ */
+capability_set: number,
+/**
+ * The link by which a customer starts to write to it; optional.
+ */
+link: string,
+/**
+ * Its own address.
+ */
+address: string,
+/**
+ * Other addresses that lead to it.
+ */
+aliases: Array<string>,
+/**
+ * Its signature, as HTML.
+ */
+signature: string, };
+
+type TouchpointSender = {
+/**
+ * Its place among the sets of capabilities.
+ */
+capability_set: number,
+/**
+ * The link by which a customer starts to write to it; optional.
+ */
+link: string,
 /**
  * Its own address.
  */

@@ -14,6 +14,8 @@ spec:
     matchLabels: {app.kubernetes.io/name: centralita-web}
   template:
     {{- include "centralita.pod" $web | nindent 4 }}
+      # Its sockets move to the other instances within 40 s.
+      terminationGracePeriodSeconds: 60
       containers:
         - name: web
           args: [web]

@@ -5,10 +5,16 @@ import { connect, Problem, post, randomId } from "../lib/net.js";
 import { inTab } from "../lib/storage.js";
 import { applyInboxUpdate, inboxFeed } from "./inbox-feed.js";
 import { reloadAfterWork } from "./postponed-reload.js";
+import { fetchSharedDirectory } from "./shared-directory.js";
 import { checkStore } from "./store-outage.js";
 
 /** @type {Directory} */
 export const directory = pageData;
+
+// Before any wait, which would count as a difference between the clocks.
+let skew = directory.now - Date.now();
+
+Object.assign(directory, await fetchSharedDirectory(directory.shared, directory.domain.id));
 
 /** An agent who only looks up their shifts, perhaps from home, must not be offered conversations. */
 const opensNoDesk = location.pathname === "/schedule" && Boolean(directory.agent) && !inTab.get("claimed_desk");
@@ -32,8 +38,6 @@ export const line = { lost: false };
 
 /** A desk in these states waits for its user. */
 export const QUIET = ["unopened", "elsewhere", "replaced", "logged_out", "agent_deleted"];
-
-let skew = directory.now - Date.now();
 
 /** The server's time. */
 export const now = () => Date.now() + skew;
@@ -104,6 +108,19 @@ const rightsText = ({ rights }) =>
     .sort()
     .join();
 
+/** @param {Partial<Directory>} changes */
+async function changeDirectory(changes) {
+  const { shared = directory.shared } = changes;
+  const sharedPart = shared !== directory.shared && (await fetchSharedDirectory(shared, directory.domain.id));
+  const fresh = { ...directory, ...sharedPart, ...changes };
+  if (fresh.agent !== directory.agent || rightsText(fresh) !== rightsText(directory)) reloadAfterWork();
+  Object.assign(directory, fresh);
+  emit("directory");
+}
+
+/** Changes are applied in their order, though some must fetch the shared part first. */
+let directoryChanges = Promise.resolve();
+
 /** @type {Record<string, (message: Json) => void>} */
 const HANDLERS = {
   inbox({ update }) {
@@ -124,16 +141,14 @@ const HANDLERS = {
     Object.assign(desk, { offers: [], work: [], at: now() }, state);
     emit("desk");
   },
-  directory({ directory: fresh }) {
-    if (fresh.agent !== directory.agent || rightsText(fresh) !== rightsText(directory)) reloadAfterWork();
-    Object.assign(directory, fresh);
-    skew = directory.now - Date.now();
+  directory({ directory: changes }) {
+    skew = changes.now - Date.now();
     line.lost = false;
-    emit("directory");
+    directoryChanges = directoryChanges.then(() => changeDirectory(changes)).catch(reportError);
   },
 };
 
-export const socket = connect(url("/api/socket"), {
+export const socket = connect(url("/api/socket", { directory: "parts" }), {
   open() {
     socket.send({ type: "awake" });
     if (directory.agent && !QUIET.includes(desk.status)) claimDesk(false);

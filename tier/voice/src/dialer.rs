@@ -50,6 +50,8 @@ pub struct Ring {
 pub enum Reason {
     /// There is no room for the call.
     Busy,
+    /// The installation is overloaded, and the caller may try again soon.
+    Overloaded,
     /// Nobody takes the call now.
     Unavailable,
     /// The call is not wanted.

@@ -104,8 +104,12 @@ impl Web {
         })
     }
 
-    /// Closes sockets, gives leases up, and waits briefly for requests under way.
+    /// Closes sockets, gives leases up, and waits briefly for requests under way. If there are other instances, the sockets
+    /// first move there.
     pub async fn stop(self) {
+        if self.tier.store.has_other_instances() {
+            self.tier.drain.run().await;
+        }
         self.tier.stop.cancel();
         self.tier.tasks.close();
         let finish = async {

@@ -99,6 +99,7 @@ fn staff_routes() -> Router<Arc<Tier>> {
         .route("/sign-in", get(web_staff::auth::sign_in::page))
         .route("/sign-in/{way}", get(web_staff::auth::oidc::step).post(web_staff::auth::sign_in::handle))
         .route("/api/socket", get(web_staff::socket::open).connect(web_staff::socket::open))
+        .route("/api/directory/{hash}", get(web_staff::directory::shared::serve))
         .route("/api/live/socket", get(web_staff::live::socket::open).connect(web_staff::live::socket::open))
         .route("/wallboard", get(wallboard::page))
         .route("/api/wallboard/socket", get(wallboard::socket::open).connect(wallboard::socket::open))

@@ -420,6 +420,8 @@ export const refusals = {
   field_name_taken: "Ya hay otro campo llamado «{name}».",
   field_keeps_type: "No se puede cambiar el tipo de un campo. Añade uno nuevo.",
   field_no_choices: "El campo no tiene opciones. Escribe al menos una.",
+  list_too_slow: "Esta lista tarda demasiado. Acótala, por ejemplo por cola o por periodo.",
+  lists_busy: "Se están leyendo demasiadas listas. Inténtalo de nuevo en un momento.",
   search_too_wide: "Coinciden demasiados casos. Añade otra palabra.",
   view_is_shared: "Solo los supervisores pueden cambiar las vistas compartidas. Guarda tu propia copia.",
   needs_mailbox: "Hace falta un buzón. Elige uno, o conéctalo primero.",

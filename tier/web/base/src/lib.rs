@@ -57,6 +57,7 @@ pub struct Tier {
     /// The same for bots, and for model and speech servers.
     pub to_bots: Arc<access::http::Client>,
     pub admission: admission::Admission,
+    pub drain: admission::drain::Drain,
     pub load: admission::load::Load,
     pub due: tasks::due::Due,
     /// Wakes this instance's planning workers. Those of other instances find the job as due work.
@@ -89,6 +90,7 @@ impl Tier {
             let networks = [&config.webhook_networks[..], more_networks].concat();
             access::http::Client::for_accounts(networks, config.webhook_proxy.as_ref(), time_max)
         };
+        let stop = CancellationToken::new();
         let tier = Arc::new(Self {
             cluster: Cluster::new(&config, store.clock())?,
             outgoing: client(OUTGOING_MAX, &[]),
@@ -114,7 +116,8 @@ impl Tier {
             planning_job_added: Notify::new(),
             domain_added: Notify::new(),
             limiter: http::RateLimiter::default(),
-            stop: CancellationToken::new(),
+            drain: admission::drain::Drain::new(&stop),
+            stop,
             tasks: TaskTracker::new(),
         });
         tier.activity.export();

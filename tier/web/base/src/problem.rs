@@ -90,7 +90,14 @@ impl Problem {
 
     /// The refusal of a new conversation beyond the tier's limit.
     pub(crate) fn overloaded() -> Self {
-        let message = wording!("overloaded", "too many conversations are beginning: try again in a moment");
+        Self::busy(wording!("overloaded", "too many conversations are beginning: try again in a moment"))
+    }
+
+    pub(crate) fn stopping() -> Self {
+        Self::unavailable("this instance is stopping: use another")
+    }
+
+    fn busy(message: Wording) -> Self {
         Self { retry_after_s: Some(2), ..Self::worded(Code::Unavailable, "BUSY", message) }
     }
 
@@ -162,10 +169,11 @@ impl From<Error> for Problem {
             Error::Refused { reason, about, .. } => {
                 Self::new(Code::FailedPrecondition, reason, &error).about(about)
             }
+            Error::Busy(wording) => Self::busy(wording.clone()),
             // Only a transaction that is repeated gives this, so no client gets it.
             Error::NeedsLocks => Self::unavailable("the request must be repeated"),
             // The database's error message is for the log, not for customers.
-            Error::Database(_) => {
+            Error::Database(_) | Error::Interrupted => {
                 // Once a second: in an outage every request comes here.
                 static LOGGED_S: AtomicI64 = AtomicI64::new(0);
                 let second = messages::Clock::system().now() / 1_000;

@@ -65,6 +65,11 @@ impl DialRate {
         Ok(())
     }
 
+    /// The calls that were dialled in the last second.
+    pub(super) fn recent(&self, now: Instant) -> usize {
+        self.dialled_at.iter().filter(|at| now < **at + WINDOW).count()
+    }
+
     /// Gives up a call's place.
     pub(super) fn leave(&mut self, place: Place) {
         self.waiting.remove(&place);

@@ -7,6 +7,7 @@ use super::refusals::Refusals;
 use super::shared::{PAUSE, Shared, Touchpoint, with_timeout};
 use super::{dispatch, orphans, pbx};
 use crate::Metrics;
+use crate::shared::LineLoad;
 use channels::Transport;
 use channels::voice::{Carrier, Settings};
 use messages::base::signals::Topic;
@@ -173,7 +174,7 @@ impl<'a> DialerLifecycle<'a> {
         calls.close();
         let _ = timeout(CLOSE_MAX, calls.wait()).await;
         dialer.stop().await;
-        tier.state::<Metrics>().load(&self.setup.touchpoint_config.touchpoint, 0, 0);
+        tier.state::<Metrics>().load(&self.setup.touchpoint_config.touchpoint, LineLoad::default());
     }
 
     async fn dispatch(&self, mut events: Events) {
@@ -291,13 +292,11 @@ impl<'a> DialerLifecycle<'a> {
     }
 
     async fn measure(&self) -> Infallible {
-        let Shared { tier, dialer, calls, .. } = &*self.shared;
         loop {
-            tier.state::<Metrics>().load(
-                &self.setup.touchpoint_config.touchpoint,
-                calls.len(),
-                dialer.parties(),
-            );
+            self.shared
+                .tier
+                .state::<Metrics>()
+                .load(&self.setup.touchpoint_config.touchpoint, self.shared.load());
             sleep(PAUSE).await;
         }
     }

@@ -3,18 +3,16 @@
 use super::call::Call;
 use super::log::Entry;
 use super::records::Record;
-use super::shared::{LEASE, PAUSE, Shared};
+use super::shared::{CALLS_MAX, LEASE, PAUSE, Shared};
 use messages::base::signals::Topic;
 use messages::voice::calls;
 use outside::Cause;
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
-use voice::{Arrival, PARTIES_MAX, Reason};
+use voice::{Arrival, Reason};
 use web_base::Result;
 
-/// Further callers hear that the line is busy. A call may have four parties: customer, music, owner and colleague.
-const CALLS_MAX: usize = PARTIES_MAX / 4;
 /// A callback that the store still shows as offered is taken and let go at this pace.
 const ADOPT_EVERY: Duration = Duration::from_millis(50);
 

@@ -1,7 +1,7 @@
 //! What a call last read from the store and the cluster. During an outage of either, its last values stay in use.
 
 use super::routing::RoutedCall;
-use super::shared::{Shared, with_timeout};
+use super::shared::{LEASE, Shared, with_timeout};
 use messages::ConversationId;
 use messages::voice::calls::{self, CallState};
 use std::time::Duration;
@@ -26,9 +26,12 @@ pub(super) struct KnownState {
 
 impl KnownState {
     pub(super) async fn read_again(mut self, shared: &Shared, id: &ConversationId) -> Self {
+        let store = &shared.tier.store;
+        // After a freeze or an outage, the cache may not yet show that a successor has the call.
+        let has_lease = shared.lease_renewed_at.borrow().elapsed() < LEASE;
+        let store = if has_lease { &store.with_cached_rows() } else { store };
         let call_state =
-            with_timeout(async { calls::call_state(&shared.tier.store, id).await.map_err(Problem::from) });
-        let call_state = call_state.await;
+            with_timeout(async { calls::call_state(store, id).await.map_err(Problem::from) }).await;
         self.has_store = call_state.is_ok();
         match call_state {
             Ok(call_state) => self.call_state = call_state,

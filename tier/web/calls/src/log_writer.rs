@@ -27,22 +27,24 @@ pub(super) async fn write_all(
 
 async fn write(shared: &Shared, Entry { kind, fault, measurement, conversation }: Entry) -> Result {
     let touchpoint_config = &shared.touchpoint().touchpoint_config;
-    if let Some(fault) = &fault {
-        let Trace { status, code, request_id } = &measurement.trace;
-        let cause = fault.cause.word();
-        tracing::info!(
-            touchpoint = touchpoint_config.touchpoint,
-            cause,
-            status,
-            code,
-            call_id = request_id,
-            "a call has failed"
-        );
-    }
+    let Some(fault) = &fault else {
+        health::count_success(&shared.tier.store, touchpoint_config, kind, measurement);
+        return Ok(());
+    };
+    let Trace { status, code, request_id } = &measurement.trace;
+    let cause = fault.cause.word();
+    tracing::info!(
+        touchpoint = touchpoint_config.touchpoint,
+        cause,
+        status,
+        code,
+        call_id = request_id,
+        "a call has failed"
+    );
     let mut tx = shared.tier.store.begin().await?;
-    if let (Some(id), Some(fault)) = (&conversation, &fault) {
+    if let Some(id) = &conversation {
         calls::note_refusal(&mut tx, id, &fault.detail).await?;
     }
-    health::record_measured(&mut tx, touchpoint_config, kind, fault.as_ref(), measurement);
+    health::record_measured(&mut tx, touchpoint_config, kind, Some(fault), measurement);
     Ok(tx.commit().await?)
 }

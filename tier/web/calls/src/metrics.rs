@@ -1,5 +1,6 @@
 //! The metrics of calls. A touchpoint's gauges are 0 except at the instance that holds it.
 
+use super::shared::LineLoad;
 use messages::voice::calls::{Direction, Outcome};
 use messages::voice::conferences;
 use opentelemetry::KeyValue;
@@ -27,6 +28,7 @@ pub(crate) struct Metrics {
     live: Gauge<u64>,
     parties: Gauge<u64>,
     unreachable: Gauge<u64>,
+    limit_use: Gauge<f64>,
     ring_delay: Histogram<f64>,
 }
 
@@ -60,6 +62,12 @@ impl Default for Metrics {
                 "centralita.voice.unreachable",
                 "1 while a touchpoint is not registered at its PBX.",
             ),
+            limit_use: meter
+                .f64_gauge("centralita.voice.limit_use")
+                .with_description(
+                    "The part of a touchpoint's limit of calls or of its dialling rate that is in use.",
+                )
+                .build(),
             ring_delay: meter
                 .f64_histogram("centralita.voice.ring_delay")
                 .with_unit("s")
@@ -71,7 +79,7 @@ impl Default for Metrics {
         };
         // Dashboards show 0 instead of no data.
         super::recording::start_counting();
-        metrics.load("", 0, 0);
+        metrics.load("", LineLoad::default());
         metrics.adopted.add(0, &[]);
         metrics.moved.add(0, &[KeyValue::new("reason", "lost")]);
         metrics.media_failures.add(0, &[]);
@@ -90,6 +98,7 @@ impl Metrics {
     pub(super) fn refused(&self, reason: Reason) {
         let reason = match reason {
             Reason::Busy => "full",
+            Reason::Overloaded => "overloaded",
             Reason::Unavailable => "unavailable",
             Reason::Declined => "blocked",
         };
@@ -112,10 +121,13 @@ impl Metrics {
         self.media_failures.add(1, &[]);
     }
 
-    pub(super) fn load(&self, touchpoint: &str, calls: usize, parties: usize) {
+    pub(super) fn load(&self, touchpoint: &str, load: LineLoad) {
         let labels = [KeyValue::new("touchpoint", touchpoint.to_owned())];
-        self.live.record(calls as u64, &labels);
-        self.parties.record(parties as u64, &labels);
+        self.live.record(load.calls as u64, &labels);
+        self.parties.record(load.parties as u64, &labels);
+        for (limit, part) in [("calls", load.calls_part), ("dialling_rate", load.dialling_part)] {
+            self.limit_use.record(part, &[labels[0].clone(), KeyValue::new("limit", limit)]);
+        }
     }
 
     pub(super) fn unreachable(&self, touchpoint: &str, is_unreachable: bool) {

@@ -7,7 +7,7 @@ use super::stored_values;
 use messages::conversations::conversation::Conversation;
 use messages::voice::calls::rooms::{self, Adopted};
 use messages::voice::calls::{self, End, Incoming, Outcome, Progress};
-use messages::{ConversationId, transact};
+use messages::{ConversationId, Patience, Tx, transact};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::time::Duration;
@@ -50,24 +50,26 @@ impl Record<'_> {
     pub(super) async fn claim(&self) -> Result<bool> {
         let Shared { tier, holder, .. } = self.shared;
         retry_for(tier, END_RETRY_MAX, || async {
-            let mut tx = tier.store.begin().await?;
-            calls::claim(&mut tx, self.id, holder).await?;
-            // An attempt whose response was lost may have claimed it.
-            let is_ours = calls::get(&tx, self.id).await?.holder == *holder;
-            tx.commit().await?;
-            Ok(is_ours)
+            transact!(tier.store, |tx| {
+                calls::claim(tx, self.id, holder).await?;
+                // An attempt whose response was lost may have claimed it.
+                Ok(calls::get(tx, self.id).await?.holder == *holder)
+            })
+            .await
         })
         .await
     }
 
     pub(super) async fn report(&self, former: &Progress, progress: Progress) -> Result {
-        let mut tx = self.shared.tier.store.begin().await?;
-        // The same state with another agent is an event too.
-        if former.state() == progress.state() {
-            calls::report(&mut tx, self.id, Progress::Waiting).await?;
-        }
-        calls::report(&mut tx, self.id, progress).await?;
-        Ok(tx.commit().await?)
+        transact!(self.shared.tier.store, |tx| {
+            tx.patience = Patience::Short;
+            // The same state with another agent is an event too.
+            if former.state() == progress.state() {
+                calls::report(tx, self.id, Progress::Waiting).await?;
+            }
+            Ok(calls::report(tx, self.id, progress.clone()).await?)
+        })
+        .await
     }
 
     /// Stores the parties that a successor is to hang up, in place of the previous ones.
@@ -76,21 +78,21 @@ impl Record<'_> {
         for party in parties {
             dialogs.extend(self.shared.dialer.save(*party).await.map(|dialog| dialog.0));
         }
-        let tx = self.shared.tier.store.begin().await?;
-        calls::dialogs::save(&tx, self.id, &dialogs).await?;
-        Ok(tx.commit().await?)
+        transact!(self.shared.tier.store, |tx| {
+            tx.patience = Patience::Short;
+            Ok(calls::dialogs::save(tx, self.id, &dialogs).await?)
+        })
+        .await
     }
 
     pub(super) async fn save_room(&self, state: &(impl Serialize + Sync)) -> Result {
-        let tx = self.shared.tier.store.begin().await?;
-        rooms::save(&tx, self.id, &self.shared.holder, state).await?;
-        Ok(tx.commit().await?)
+        let Shared { tier, holder, .. } = self.shared;
+        Ok(transact!(tier.store, |tx| rooms::save(tx, self.id, holder, state).await).await?)
     }
 
     pub(super) async fn clear_room(&self) -> Result {
-        let tx = self.shared.tier.store.begin().await?;
-        rooms::clear(&tx, self.id, &self.shared.holder).await?;
-        Ok(tx.commit().await?)
+        let Shared { tier, holder, .. } = self.shared;
+        Ok(transact!(tier.store, |tx| rooms::clear(tx, self.id, holder).await).await?)
     }
 
     /// Takes a call with a room from a previous switchboard.
@@ -131,13 +133,17 @@ impl Record<'_> {
         if *ending == Ending::Elsewhere {
             return Ok(());
         }
-        let mut tx = self.shared.tier.store.begin().await?;
-        let call = calls::get(&tx, self.id).await?;
+        transact!(self.shared.tier.store, |tx| self.store_end(tx, ending, talker, at).await).await
+    }
+
+    async fn store_end(&self, tx: &mut Tx, ending: &Ending, talker: Option<&str>, at: i64) -> Result {
+        tx.patience = Patience::Short;
+        let call = calls::lock(tx, self.id).await?;
         if call.holder != self.shared.holder {
             return Ok(());
         }
         if let Some(agent) = talker.filter(|_| call.answered_at.is_none()) {
-            calls::report(&mut tx, self.id, Progress::Talking(agent.to_owned())).await?;
+            calls::report(tx, self.id, Progress::Talking(agent.to_owned())).await?;
         }
         let end = match *ending {
             Ending::Here(outcome, by) => {
@@ -146,13 +152,13 @@ impl Record<'_> {
             _ => End::by_system(Outcome::Interrupted, at),
         };
         if let Ending::Unreached(_, cause) = ending {
-            calls::note_attempt(&mut tx, self.id, stored_values::outcome(cause.outcome())).await?;
+            calls::note_attempt(tx, self.id, stored_values::outcome(cause.outcome())).await?;
         }
         // A callback outlives its parties, unless its customer was reached.
-        if end.outcome == Outcome::Completed || !calls::release(&mut tx, self.id).await? {
-            calls::end(&mut tx, self.id, end).await?;
+        if end.outcome == Outcome::Completed || !calls::release(tx, self.id).await? {
+            calls::end(tx, self.id, end).await?;
         }
-        Ok(tx.commit().await?)
+        Ok(())
     }
 }
 

@@ -1,6 +1,6 @@
 //! The state that the calls of one open dialer share.
 
-use super::dial_rate::DialRate;
+use super::dial_rate::{DEFAULT_CALLS_PER_SECOND, DialRate};
 use super::log::Entry;
 use super::party_events::PartyEvents;
 use super::refusals::Refusals;
@@ -22,6 +22,8 @@ use tokio_util::task::task_tracker::TaskTrackerToken;
 use voice::Dialer;
 use web_base::{Problem, Result, Tier};
 
+/// Further callers hear that the line is busy. A call may have four parties: customer, music, owner and colleague.
+pub(super) const CALLS_MAX: usize = voice::PARTIES_MAX / 4;
 /// Time for which a renewal of the switchboard's lease rules out a successor.
 pub(super) const LEASE: Duration = Duration::from_millis(LEASE_MS as u64);
 /// Time for one attempt at the store or the cluster.
@@ -61,9 +63,31 @@ pub(super) struct Shared {
     pub(super) last_move_at: Mutex<tokio::time::Instant>,
 }
 
+/// How busy a line is.
+#[derive(Clone, Copy, Default)]
+pub(super) struct LineLoad {
+    pub(super) calls: usize,
+    pub(super) parties: usize,
+    /// These two are parts of its limits.
+    pub(super) calls_part: f64,
+    pub(super) dialling_part: f64,
+}
+
 impl Shared {
     pub(super) fn touchpoint(&self) -> Arc<Touchpoint> {
         Arc::clone(&self.touchpoint.borrow())
+    }
+
+    pub(super) fn load(&self) -> LineLoad {
+        let settings = &self.touchpoint().settings;
+        let calls_max = settings.concurrent_calls.map_or(CALLS_MAX, |limit| limit as usize);
+        let calls_per_second = settings.calls_per_second.unwrap_or(DEFAULT_CALLS_PER_SECOND);
+        LineLoad {
+            calls: self.calls.len(),
+            parties: self.dialer.parties(),
+            calls_part: self.slots.len() as f64 / calls_max as f64,
+            dialling_part: self.dial_rate().recent(Instant::now()) as f64 / f64::from(calls_per_second),
+        }
     }
 
     pub(super) fn dial_rate(&self) -> MutexGuard<'_, DialRate> {

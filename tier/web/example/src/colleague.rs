@@ -27,7 +27,7 @@ pub(super) async fn work(tier: Arc<Tier>) {
     let session = Session::open(tier.cluster.client.clone(), COLLEAGUE.to_owned(), None);
     loop {
         tokio::time::sleep(Duration::from_secs(2)).await;
-        session.beat(true);
+        session.beats().try_send(true).ok();
         let state = session.state.borrow().clone();
         if let Err(problem) = handle_work(&tier, &state).await {
             tracing::debug!(%problem, "the simulated colleague was refused");

@@ -10,7 +10,7 @@ pub mod cluster_proxy;
 pub mod connections;
 pub mod contacts;
 pub mod desk;
-mod directory;
+pub mod directory;
 mod download_text;
 mod feature;
 pub mod flows;
@@ -89,7 +89,8 @@ pub fn declare(types: &mut web_base::api::typescript::Types) {
     use ts_rs::TypeVisitor;
     all_endpoints().for_each(|endpoint| (endpoint.declare)(types));
     live::declare(types);
-    types.visit::<directory::Directory>();
+    types.visit::<directory::Directory<'static>>();
+    types.visit::<directory::shared::Document>();
     types.visit::<messages::organisation::roles::BuiltInRole>();
     types.visit::<web_base::api::Uploaded>();
     types.visit::<desk::session::DeskView>();
@@ -137,7 +138,10 @@ pub async fn page(request: Request) -> Result<Response> {
         }
         caller => caller?,
     };
-    let data = serde_json::json!(directory::read(&caller).await?);
+    let parts = directory::Parts::read(&caller).await?;
+    // A program that reads the page's data gets all of it, as from the released versions.
+    let is_browser = request.header("accept").contains("text/html");
+    let data = if is_browser { parts.brief(true) } else { serde_json::json!(parts.whole()) };
     Ok(Page { entry: Entry::Staff, data, ancestors: "" }.render(&request))
 }
 

@@ -64,7 +64,7 @@ async fn set(caller: &Caller, user: &str, content: &str) -> Result<Id> {
     let tx = caller.store().begin().await?;
     let user = users::lock(&tx, &caller.user.account, user).await?;
     let id = pictures::set_for_user(&tx, &user, &content).await?;
-    tx.wake(Topic::Directory(&caller.domain.id));
+    tx.wake(Topic::User(&user.id));
     tx.commit().await?;
     Ok(Id { id })
 }

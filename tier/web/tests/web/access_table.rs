@@ -8,7 +8,7 @@ const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/ac
 /// Routes that no table in the code lists, and whether they are audited. All screens share one page.
 const ROUTES: &[(&str, &[Right], bool)] = &[
     ("/ /desk /cases /live /history /quality /reports /planning /contacts /people /flows", &[], false),
-    ("/admin /schedule /knowledge /api/socket", &[], false),
+    ("/admin /schedule /knowledge /api/socket /api/directory/HASH", &[], false),
     ("/api/download/file /api/download/original /api/html", &[UseDesk, ViewConversations], false),
     ("/api/oauth/start", &[ManageTouchpoints], false),
     ("/api/live/socket", &[ViewLive], false),

@@ -98,7 +98,10 @@ impl Engine {
             return self.send_bye(party, End::HungUp);
         }
         if let Negotiation::Owed { request, .. } = state.take_negotiation() {
-            request.reply(status::status_of(reason));
+            match reason {
+                Reason::Overloaded => request.reply_with(status::status_of(reason), "Retry-After", "2"),
+                _ => request.reply(status::status_of(reason)),
+            }
         }
         self.end(party, End::Cancelled);
     }

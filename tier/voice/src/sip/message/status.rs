@@ -20,6 +20,7 @@ pub fn end_of(status: u16) -> End {
 pub fn status_of(reason: Reason) -> StatusCode {
     match reason {
         Reason::Busy => StatusCode::BusyHere,
+        Reason::Overloaded => StatusCode::ServiceUnavailable,
         Reason::Unavailable => StatusCode::TemporarilyUnavailable,
         Reason::Declined => StatusCode::Decline,
     }

@@ -4,10 +4,11 @@
 //! [overloaded](load), or while the domain's follower is behind. Of those that need locks only a few run at once, so that they take
 //! neither all of the store's connections nor all of its writer's time.
 
+pub mod drain;
 pub mod load;
 
 use crate::{Problem, Result, Tier};
-use messages::accounts::follower_lag;
+use messages::accounts::follower_lag::{self, Lag};
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -30,6 +31,8 @@ const WAIT_MAX: Duration = Duration::from_secs(3);
 /// How long the store's word on a domain's follower counts. Refused customers keep trying, and must not each cost a query.
 const KEEPS_UP_FOR: Duration = Duration::from_secs(1);
 const IS_BEHIND_FOR: Duration = Duration::from_millis(250);
+/// The follower's lag.
+const CALLS_REFUSED_FROM: Duration = Duration::from_secs(10);
 
 struct Gate {
     limits: Limits,
@@ -77,7 +80,9 @@ pub struct Admission {
 
 #[derive(Clone, Copy)]
 struct FollowerState {
+    /// Whether it has a backlog of events. Its lag also grows while the cluster is away.
     is_behind: bool,
+    lag: Duration,
     known_until: Instant,
 }
 
@@ -87,16 +92,27 @@ impl Default for Admission {
     }
 }
 
-async fn is_follower_behind(tier: &Tier, domain: &str) -> Result<bool> {
+async fn follower_state(tier: &Tier, domain: &str) -> Result<FollowerState> {
     let followers = || tier.admission.followers.lock().unwrap_or_else(PoisonError::into_inner);
     let known = followers().get(domain).copied().filter(|state| Instant::now() < state.known_until);
     if let Some(state) = known {
-        return Ok(state.is_behind);
+        return Ok(state);
     }
-    let is_behind = follower_lag::exists(&tier.store, domain).await?;
+    let Lag { is_behind, lag_ms } = follower_lag::read(&tier.store, domain).await?;
     let known_until = Instant::now() + if is_behind { IS_BEHIND_FOR } else { KEEPS_UP_FOR };
-    followers().insert(domain.to_owned(), FollowerState { is_behind, known_until });
-    Ok(is_behind)
+    let state = FollowerState { is_behind, lag: Duration::from_millis(lag_ms.max(0) as u64), known_until };
+    followers().insert(domain.to_owned(), state);
+    Ok(state)
+}
+
+/// The age of the events that a domain's follower has last stored, as of a moment ago.
+pub async fn follower_lag(tier: &Tier, domain: &str) -> Result<Duration> {
+    Ok(follower_state(tier, domain).await?.lag)
+}
+
+/// Whether new callers are turned away. Unlike a chat, a caller does not try again by itself, so this comes last.
+pub async fn refuses_calls(tier: &Tier, domain: &str) -> bool {
+    follower_state(tier, domain).await.is_ok_and(|state| state.is_behind && state.lag >= CALLS_REFUSED_FROM)
 }
 
 /// A customer's write that may go ahead.
@@ -120,7 +136,7 @@ pub async fn admit<'a>(tier: &'a Tier, config: &'a TouchpointConfig, is_open: bo
     if is_open {
         return Ok(Admitted { starting: None });
     }
-    if tier.load.refuses_new_conversations() || is_follower_behind(tier, &config.domain).await? {
+    if tier.load.refuses_new_conversations() || follower_state(tier, &config.domain).await?.is_behind {
         return Err(Problem::overloaded());
     }
     let permit = tier.admission.starting.permit(&config.account).await?;

@@ -98,6 +98,11 @@ impl Caller {
         &self.tier.store
     }
 
+    /// The store for lists, counts and searches, whose filters can make them slow.
+    pub fn lists(&self) -> Store {
+        self.store().for_lists(&self.user.account, &self.user.id)
+    }
+
     /// The account's roles and teams.
     pub async fn organisation(&self) -> Result<Organisation> {
         Ok(Organisation::of(self.store(), &self.user.account).await?)

@@ -20,6 +20,7 @@ const PAUSE_MIN: Duration = Duration::from_millis(100);
 const PAUSE_MAX: Duration = Duration::from_secs(2);
 /// After this long without a heartbeat, a lost session waits for the next one: its window may be asleep or gone.
 const SILENCE_MAX: Duration = Duration::from_secs(7);
+const CLAIM_TRUSTED_FOR: Duration = Duration::from_millis(500);
 
 /// A socket's claim to an agent's desk in the store.
 #[derive(Clone)]
@@ -112,6 +113,7 @@ impl Session {
             client,
             agent,
             claim,
+            claim_read_at: Some(Instant::now()),
             state: changes,
             beats: beaten,
             beaten_at: Instant::now(),
@@ -122,9 +124,9 @@ impl Session {
         Self { state, beats, _task: AbortOnDropHandle::new(tokio::spawn(link.keep())) }
     }
 
-    /// `active`: the person has used keyboard or mouse.
-    pub fn beat(&self, active: bool) {
-        let _ = self.beats.try_send(active);
+    /// Takes the heartbeats, each with whether the person has used keyboard or mouse. Further ones may be dropped.
+    pub fn beats(&self) -> &mpsc::Sender<bool> {
+        &self.beats
     }
 }
 
@@ -132,6 +134,8 @@ struct Link {
     client: Client<client::Link>,
     agent: String,
     claim: Option<Claim>,
+    /// Until the first hello.
+    claim_read_at: Option<Instant>,
     state: watch::Sender<State>,
     beats: mpsc::Receiver<bool>,
     beaten_at: Instant,
@@ -181,7 +185,10 @@ impl Link {
             self.beats.recv().await;
             self.beaten_at = Instant::now();
         }
-        let Some(claim) = &self.claim else { return Ok(true) };
+        // Its window has just read the holder.
+        let is_fresh =
+            std::mem::take(&mut self.claim_read_at).is_some_and(|at| at.elapsed() < CLAIM_TRUSTED_FOR);
+        let Some(claim) = self.claim.as_ref().filter(|_| !is_fresh) else { return Ok(true) };
         Ok(claim.holder().await? == Holder::Socket)
     }
 

@@ -78,6 +78,9 @@ pub async fn handle(State(tier): State<Arc<Tier>>) -> Result<Response> {
 }
 
 fn check_ready(tier: &Tier) -> Result {
+    if tier.drain.has_started() {
+        return Err(Problem::stopping());
+    }
     if !tier.is_store_writable.load(Ordering::Relaxed) {
         return Err(Problem::unavailable("the message store takes no writes: see the server's log"));
     }
@@ -92,5 +95,5 @@ fn check_ready(tier: &Tier) -> Result {
 /// Gives the verdict of `GET /health`, and false once the instance stops.
 pub fn readiness(tier: &Arc<Tier>) -> impl Fn() -> bool + Send + Sync + use<> {
     let tier = Arc::downgrade(tier);
-    move || tier.upgrade().is_some_and(|tier| !tier.stop.is_cancelled() && check_ready(&tier).is_ok())
+    move || tier.upgrade().is_some_and(|tier| check_ready(&tier).is_ok())
 }

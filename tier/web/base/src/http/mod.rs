@@ -65,7 +65,7 @@ pub fn no_such_endpoint() -> Problem {
     )
 }
 
-fn json(value: &impl Serialize) -> String {
+pub fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("responses have text keys")
 }
 

@@ -8,7 +8,7 @@ use axum::response::Response;
 use futures::future::BoxFuture;
 use futures::{SinkExt, StreamExt};
 use std::pin::Pin;
-use std::sync::{Arc, LazyLock};
+use std::sync::LazyLock;
 use std::time::Duration;
 use tokio::sync::Semaphore;
 use tokio::time::{Instant, Sleep, sleep_until, timeout};
@@ -73,16 +73,20 @@ pub async fn upgrade(
     serve: impl FnOnce(Socket) -> BoxFuture<'static, ()> + Send + 'static,
 ) -> Result<Response> {
     request.check_origin()?;
+    if request.tier.drain.has_started() {
+        return Err(Problem::stopping());
+    }
     let most = request.tier.config.limits.address_streams;
     slots.push(request.tier.limiter.hold(most, "sockets from this address", &request.client())?);
     let place = places.try_acquire().map_err(|_| Problem::too_many("connections", PING))?;
     let (response, socket) = websocket::accept(&mut request.head, MESSAGE_BYTES_MAX).await?;
     let tier = request.tier;
-    Arc::clone(&tier).spawn(async move {
-        let Some(inner) = socket.await else { return };
+    tier.tasks.clone().spawn(async move {
+        let Some(Some(inner)) = tier.stop.run_until_cancelled(socket).await else { return };
         tier.metrics.socket(kind, 1);
-        serve(Socket { inner, ping_timer: Box::pin(sleep_until(next_ping())), unanswered: 0, received: 0 })
-            .await;
+        let socket =
+            Socket { inner, ping_timer: Box::pin(sleep_until(next_ping())), unanswered: 0, received: 0 };
+        tier.drain.serve(serve(socket)).await;
         tier.metrics.socket(kind, -1);
         drop((place, slots));
     });

@@ -6,6 +6,7 @@ mod own_audio;
 mod steps;
 
 use super::known_state::KnownState;
+use super::log::Entry;
 use super::records::{self, Record};
 use super::shared::{PAUSE, Shared, with_timeout};
 use super::stored_values;
@@ -21,7 +22,7 @@ use tokio::sync::mpsc::{self, UnboundedReceiver, UnboundedSender};
 use tokio_util::task::task_tracker::TaskTrackerToken;
 use voice::decision::{self, CallSnapshot, Context, Ending, PartyStates, Role, Side, Step};
 use voice::{Arrival, Event, Party, Reason};
-use web_base::Result;
+use web_base::{Result, admission};
 
 /// The state is read this often even without a signal, because signals are lost when the store fails.
 const POLL_EVERY: Duration = Duration::from_secs(5);
@@ -81,7 +82,13 @@ impl Call {
 
     /// Runs a call from the PBX.
     pub(super) async fn answer(self, arrival: Arrival) {
-        let caller = arrival.party;
+        let (caller, touchpoint) = (arrival.party, self.shared.touchpoint());
+        if admission::refuses_calls(&self.shared.tier, &touchpoint.touchpoint_config.domain).await {
+            let cause = outside::Cause::CallLimit
+                .with("a caller was turned away because the installation is overloaded");
+            self.shared.log(Entry::failure(cause));
+            return self.refuse(caller, Reason::Overloaded).await;
+        }
         match records::arrive(&self.shared, arrival).await {
             Ok(conversation) => self.run(conversation.id, &conversation.thread).await,
             Err(problem) if problem.reason == "CONTACT_BLOCKED" => {

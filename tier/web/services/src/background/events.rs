@@ -2,8 +2,8 @@
 
 use super::jobs::assignments::INBOX_SUPERVISOR;
 use super::jobs::cluster_jobs::QUIET_SUPERVISOR;
-use messages::accounts::cluster_config;
 use messages::accounts::domains::Domain;
+use messages::accounts::{agent_statuses, cluster_config};
 use messages::cases::policies;
 use messages::conversations::conversation::{Ending, Stage};
 use messages::conversations::read_ahead::Subjects;
@@ -40,7 +40,7 @@ pub(super) fn changes_resource(event: &Event) -> bool {
     }
 }
 
-/// Whether an event is about a queue, agent or touchpoint. Those need locks, which a conversation's events seldom do.
+/// Whether an event changes the configuration. Those need locks, which the others seldom do.
 pub(super) fn needs_locks(event: &Event) -> bool {
     changes_resource(event)
         || matches!(
@@ -51,17 +51,25 @@ pub(super) fn needs_locks(event: &Event) -> bool {
                     | Kind::TouchpointDeleted(_)
                     | Kind::QueueHours(_)
                     | Kind::ScheduleChanged(_)
-                    | Kind::SessionOpened(_)
-                    | Kind::LeaseLost(_)
-                    | Kind::PresenceChanged(_)
             )
         )
+}
+
+/// Whether an event is about an agent's session or status.
+pub(super) fn is_about_status(event: &Event) -> bool {
+    matches!(event.kind, Some(Kind::SessionOpened(_) | Kind::LeaseLost(_) | Kind::PresenceChanged(_)))
 }
 
 /// What a batch's events are about.
 pub(super) fn subjects<'a>(events: impl Iterator<Item = &'a Event>) -> Subjects {
     let (mut subjects, mut arrived) = (Subjects::default(), BTreeSet::new());
-    for event in events.filter(|event| !event.conversation.is_empty()) {
+    for event in events {
+        if is_about_status(event) {
+            subjects.agents.insert(event.subject.clone());
+        }
+        if event.conversation.is_empty() {
+            continue;
+        }
         match &event.kind {
             Some(Kind::Arrived(arrival)) => {
                 arrived.insert(&event.conversation);
@@ -119,7 +127,7 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, event: Event) -> Result 
         }
         Kind::QueueHours(hours) => {
             closed_hours::set_open(tx, &domain.id, subject, is_in_hours(hours.state()), at).await?;
-            cluster_config::set_online(tx, subject, hours.state() != State::Closed).await
+            cluster_config::set_open(tx, subject, hours.state() != State::Closed).await
         }
         Kind::HoursChanged(hours) if hours.schedule.is_none() => {
             closed_hours::set_open(tx, &domain.id, subject, true, at).await
@@ -136,13 +144,13 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, event: Event) -> Result 
             let online = matches!(kind, Kind::SessionOpened(_));
             let change = presence::Change { online: Some(online), presence: None };
             presence::record(tx, &domain.id, subject, change, at).await?;
-            cluster_config::set_online(tx, subject, online).await
+            agent_statuses::set_online(tx, subject, online).await
         }
         Kind::PresenceChanged(changed) => {
             let intent = directory::presence(changed.intent);
             let change = presence::Change { online: None, presence: Some(&intent) };
             presence::record(tx, &domain.id, subject, change, at).await?;
-            cluster_config::set_presence(tx, subject, &intent).await
+            agent_statuses::set_presence(tx, subject, &intent).await
         }
         // The agent's capacity may have changed.
         Kind::AgentChanged(_) => {

@@ -17,7 +17,7 @@ use messages::{Patience, Tx, transact};
 use proto::v1::Event;
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
-use tokio::time::{Instant, timeout};
+use tokio::time::{Instant, timeout, timeout_at};
 use web_base::cluster::{Actor, Cluster, directory, schedules};
 use web_base::{Result, Tier};
 
@@ -31,14 +31,12 @@ const BATCH_TIME_MAX: Duration = Duration::from_millis(500);
 /// This many older events without a pause are a backlog. Their age alone could be a difference between clocks.
 const BACKLOG_EVENTS: usize = 64;
 const BACKLOG_MS: i64 = 3_000;
-/// A batch is cut into this many parts, or into more if they have `PART_MIN` events on average. Otherwise it takes locks as
-/// a whole.
-const PARTS_ALWAYS: usize = 5;
-const PART_MIN: usize = 4;
 /// In a smaller batch, events make their own reads.
 const READ_AHEAD_MIN: usize = 24;
 /// One command causes several events, which should share a batch.
 const GATHER: Duration = Duration::from_millis(10);
+/// Changes of status wait for each other until this long after the last batch, unless another event comes.
+const GATHER_STATUSES: Duration = Duration::from_millis(200);
 const RENEW: Duration = Duration::from_millis(LEASE_MS as u64 / 3);
 
 /// In debug builds, tests delay each batch by the milliseconds in `TEST_FOLLOWER_LAG_MS`. The lease is not renewed
@@ -95,11 +93,10 @@ impl Item {
     }
 }
 
-/// Cuts a batch so that an agent's change of status does not make all conversations around it take locks.
+/// Cuts a batch so that a change of the configuration does not make the events around it take locks.
 fn parts<T>(items: &[T], needs_locks: impl Fn(&T) -> bool) -> Vec<&[T]> {
-    let parts: Vec<&[T]> = items.chunk_by(|one, next| needs_locks(one) == needs_locks(next)).collect();
-    let is_worth_cutting = parts.len() <= PARTS_ALWAYS.max(items.len() / PART_MIN);
-    if is_worth_cutting { parts } else { items.chunks(LOCKED_MAX).collect() }
+    let runs = items.chunk_by(|one, next| needs_locks(one) == needs_locks(next));
+    runs.flat_map(|run| run.chunks(if needs_locks(&run[0]) { LOCKED_MAX } else { BATCH_MAX })).collect()
 }
 
 /// What one transaction stores.
@@ -112,6 +109,7 @@ struct Batch<'a> {
     place: Position,
     lag_ms: i64,
     is_backlog: bool,
+    patience: Patience,
 }
 
 struct Follower {
@@ -144,20 +142,25 @@ impl Follower {
         let mut source = cluster.client.follow(&self.domain, self.place.into());
         // Events since the last batch that had room for more.
         let mut unbroken = 0;
+        let mut began = Instant::now();
         loop {
-            let all = self.next_batch(&mut source, unbroken > 0).await?;
+            let all = self.next_batch(&mut source, unbroken > 0, began + GATHER_STATUSES).await?;
             if let Some(lag) = *TEST_LAG {
                 tokio::time::sleep(lag).await;
             }
             let is_full = all.len() >= self.batch_size.min(BACKLOG_EVENTS);
             unbroken = if is_full { unbroken + all.len() } else { 0 };
-            let (began, mut took) = (Instant::now(), Duration::ZERO);
+            began = Instant::now();
+            let mut took = Duration::ZERO;
             if all.len() >= READ_AHEAD_MIN || unbroken > 0 {
                 let subjects = events::subjects(all.iter().filter_map(Item::event));
-                read_ahead::fill_caches(&self.tier.store, &self.domain, &subjects).await?;
+                read_ahead::fill_caches(&self.tier.store, &subjects).await?;
             }
-            for part in parts(&all, Item::needs_locks) {
-                let batch = self.prepare(&cluster, part, unbroken >= BACKLOG_EVENTS).await?;
+            let parts = parts(&all, Item::needs_locks);
+            // The waits of several parts would add up.
+            let patience = if parts.len() == 1 { Patience::Short } else { Patience::None };
+            for part in parts {
+                let batch = self.prepare(&cluster, part, unbroken >= BACKLOG_EVENTS, patience).await?;
                 took += transact!(self.tier.store, |tx| self.apply(tx, &batch).boxed().await).await?;
                 self.place = batch.place;
             }
@@ -174,6 +177,7 @@ impl Follower {
         cluster: &Cluster,
         items: &'a [Item],
         is_unbroken: bool,
+        patience: Patience,
     ) -> Result<Batch<'a>> {
         let (mut changed, mut lag_ms) = (Vec::new(), 0);
         for event in items.iter().filter_map(Item::event) {
@@ -189,6 +193,7 @@ impl Follower {
             place: items.last().map_or(self.place, |last| last.place),
             lag_ms,
             is_backlog: is_unbroken && lag_ms > BACKLOG_MS,
+            patience,
         })
     }
 
@@ -197,7 +202,7 @@ impl Follower {
         if batch.items.iter().any(Item::needs_locks) {
             tx.require_locks("a snapshot, or a change of a resource")?;
         }
-        tx.patience = Patience::Short;
+        tx.patience = batch.patience;
         self.lease.advance(tx, &batch.place, batch.lag_ms).await?;
         tx.wake(Topic::Followed(&self.domain));
         for resource in batch.changed.iter().flatten() {
@@ -261,7 +266,12 @@ impl Follower {
     }
 
     /// Waits for events, and keeps the lease meanwhile.
-    async fn next_batch(&self, source: &mut Follow, is_behind: bool) -> Result<Vec<Item>> {
+    async fn next_batch(
+        &self,
+        source: &mut Follow,
+        is_behind: bool,
+        statuses_due: Instant,
+    ) -> Result<Vec<Item>> {
         let mut followed = {
             let mut first = std::pin::pin!(source.next());
             loop {
@@ -271,17 +281,23 @@ impl Follower {
                 self.lease.renew(&self.tier.store, &self.place).await?;
             }
         };
-        if !is_behind {
-            tokio::time::sleep(GATHER).await;
-        }
-        let mut batch = Vec::new();
+        let (mut batch, mut has_only_statuses) = (Vec::new(), !is_behind);
         loop {
-            let is_event = matches!(followed, Followed::Event(_));
-            batch.push(Item { followed, place: source.place().into() });
+            let item = Item { followed, place: source.place().into() };
+            let is_event = item.event().is_some();
+            if has_only_statuses && !item.event().is_some_and(events::is_about_status) {
+                has_only_statuses = false;
+                tokio::time::sleep(GATHER).await;
+            }
+            batch.push(item);
             if batch.len() >= self.batch_size || !is_event {
                 return Ok(batch);
             }
-            let Some(next) = source.next().now_or_never() else { return Ok(batch) };
+            let next = match has_only_statuses {
+                true => timeout_at(statuses_due, source.next()).await.ok(),
+                false => source.next().now_or_never(),
+            };
+            let Some(next) = next else { return Ok(batch) };
             followed = next?;
         }
     }
@@ -298,13 +314,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_batch_is_cut_around_its_events_that_need_locks_unless_they_are_many() {
+    fn a_batch_is_cut_around_its_events_that_need_locks() {
         for (events, expected) in [
             ("....".to_owned(), vec![4]),
             ("..LL.".to_owned(), vec![2, 2, 1]),
-            (".L.L.L".to_owned(), vec![6]),
+            (".L.L.L".to_owned(), vec![1; 6]),
             (".......L".repeat(4), [7, 1].repeat(4)),
-            (".L".repeat(40), vec![64, 16]),
+            (".".repeat(80) + &"L".repeat(80), vec![80, 64, 16]),
         ] {
             let parts = parts(events.as_bytes(), |event| *event == b'L');
             assert_eq!(parts.iter().map(|part| part.len()).collect::<Vec<_>>(), expected, "{events}");

@@ -41,6 +41,7 @@ use web_base::{Result, Tier};
 /// With this many conversations in a round, indexing pauses for longer, so that more messages share its statements.
 const BUSY_INDEX_QUEUE: usize = 10;
 const BUSY_INDEX_PAUSE: Duration = Duration::from_secs(8);
+const INDEX_RETRY_PAUSE: Duration = Duration::from_secs(60);
 
 pub fn start(tier: &Arc<Tier>) {
     // These have metrics, which must exist before their first use.
@@ -54,6 +55,7 @@ pub fn start(tier: &Arc<Tier>) {
     }
     planning::start(tier);
     tier.spawn(follower::follow_new_domains(Arc::clone(tier)));
+    tier.spawn(build_indexes(Arc::clone(tier)));
     repeat(tier, "caches", Duration::from_secs(1), refresh_caches);
     repeat(tier, due::TASK, due::LOOK_EVERY, due::look);
     repeat_with_extra_pause(tier, "successes", Duration::from_secs(1), save_successes);
@@ -86,6 +88,18 @@ pub fn start(tier: &Arc<Tier>) {
     repeat(tier, "checks", Duration::from_secs(10), queue_checks);
     repeat(tier, "domains", Duration::from_secs(30), find_domains);
     expire(tier);
+}
+
+/// After an upgrade of a large store.
+async fn build_indexes(tier: Arc<Tier>) {
+    loop {
+        match tier.store.build_indexes().await {
+            Ok(true) => return,
+            Ok(false) => {}
+            Err(error) => tracing::warn!(%error, "an index was not built, and will be tried again"),
+        }
+        tokio::time::sleep(INDEX_RETRY_PAUSE).await;
+    }
 }
 
 async fn refresh_caches(tier: Arc<Tier>) -> Result {

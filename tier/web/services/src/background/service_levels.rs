@@ -6,7 +6,7 @@ use messages::Store;
 use messages::accounts::cluster_config::{self, Kind, Resource};
 use opentelemetry::KeyValue;
 use reports::Measure;
-use reports::live::{self, Totals};
+use reports::live::{RecentLegs, Totals};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use web_base::tasks::periodic_tasks;
@@ -46,6 +46,7 @@ impl QueueLevel {
 pub(super) struct DomainLevels {
     domain: String,
     queues: Mutex<Vec<QueueLevel>>,
+    legs: tokio::sync::Mutex<RecentLegs>,
 }
 
 /// The domains that this instance measures, by their IDs. Cheap to clone.
@@ -59,7 +60,11 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 impl ServiceLevels {
     /// Measures and exports a domain until the result is dropped.
     pub(super) fn register(&self, domain: &str) -> Arc<DomainLevels> {
-        let levels = Arc::new(DomainLevels { domain: domain.to_owned(), queues: Mutex::default() });
+        let levels = Arc::new(DomainLevels {
+            domain: domain.to_owned(),
+            queues: Mutex::default(),
+            legs: RecentLegs::new(PERIOD_MS).into(),
+        });
         lock(&self.0).insert(domain.to_owned(), Arc::downgrade(&levels));
         levels
     }
@@ -102,7 +107,14 @@ pub(super) async fn measure(tier: Arc<Tier>) -> Result {
     covered.retain(|levels| periodic_tasks::covers(&levels.domain));
     for levels in covered {
         tier.load.yield_to_conversations().await;
-        match read(&tier.store, &levels.domain, room.min(QUEUES_PER_DOMAIN_MAX)).await {
+        match read(
+            &tier.store,
+            &levels.domain,
+            &mut *levels.legs.lock().await,
+            room.min(QUEUES_PER_DOMAIN_MAX),
+        )
+        .await
+        {
             Ok(queues) => {
                 room -= queues.len();
                 *lock(&levels.queues) = queues;
@@ -120,16 +132,21 @@ fn has_target(queue: &Resource) -> bool {
     queue.target_ms.is_some() || !queue.channel_targets.0.is_empty()
 }
 
-async fn read(store: &Store, domain: &str, queues_max: usize) -> Result<Vec<QueueLevel>> {
+async fn read(
+    store: &Store,
+    domain: &str,
+    recent: &mut RecentLegs,
+    queues_max: usize,
+) -> Result<Vec<QueueLevel>> {
     let all = cluster_config::cached_list(store, domain, Kind::Queue).await?;
     let queues: Vec<&Resource> =
         all.iter().filter(|queue| !queue.deleted && has_target(queue)).take(queues_max).collect();
     if queues.is_empty() {
         return Ok(Vec::new());
     }
-    let period = store.now() - PERIOD_MS..i64::MAX;
+    recent.update(store, domain).await?;
     let mut by_queue: BTreeMap<String, Totals> = BTreeMap::new();
-    for (place, totals) in live::add_recent(store, domain, period, BTreeMap::new()).await? {
+    for (place, totals) in recent.totals_since(store.now() - PERIOD_MS) {
         by_queue.entry(place.queue).or_default().add(&totals);
     }
     let level = |queue: &Resource| QueueLevel::new(queue, &by_queue.remove(&queue.id).unwrap_or_default());

@@ -5,6 +5,7 @@ use super::table::Keyed;
 use super::tallies::{Recent, Service};
 use channels::Channel;
 use messages::Store;
+use messages::accounts::agent_statuses::{self, AgentStatus};
 use messages::accounts::channel_targets::ChannelTargets;
 use messages::accounts::cluster_config::{self, Kind, Resource};
 use messages::accounts::domains;
@@ -117,19 +118,23 @@ pub(super) async fn queues(store: &Store, domain: &str, recent: &Recent) -> Resu
 }
 
 pub(super) async fn agents(store: &Store, domain: &str, routing: &Routing) -> Result<Vec<Agent>> {
-    let presences = current::presences(store, domain).await?;
+    let statuses = agent_statuses::all(store, domain).await?;
     let teams = teams::by_agent(store, &domains::get(store, domain).await?.account).await?;
-    let row = |agent: Resource| Agent {
-        team: teams.get(&agent.id).cloned().unwrap_or_default(),
-        since: presences.get(&agent.id).copied(),
-        load: routing.loads.get(&agent.id).cloned(),
-        id: agent.id,
-        name: agent.name,
-        queues: agent.queues.0,
-        is_online: agent.online,
-        presence: agent.presence,
+    let row = |agent: &Resource| {
+        let AgentStatus { is_online, presence, since } = statuses.get(&agent.id).cloned().unwrap_or_default();
+        Agent {
+            id: agent.id.clone(),
+            name: agent.name.clone(),
+            team: teams.get(&agent.id).cloned().unwrap_or_default(),
+            queues: agent.queues.0.clone(),
+            is_online,
+            presence,
+            since,
+            load: routing.loads.get(&agent.id).cloned(),
+        }
     };
-    Ok(existing(store, domain, Kind::Agent).await?.into_iter().map(row).collect())
+    let all = cluster_config::cached_list(store, domain, Kind::Agent).await?;
+    Ok(all.iter().filter(|agent| !agent.deleted).map(row).collect())
 }
 
 /// Those that carry messages.

@@ -2,7 +2,7 @@
 
 use super::rows::{self, Routing};
 use super::snapshot::{Common, Figures, List, Selection, Snapshot, Status};
-use super::tallies::Recent;
+use super::tallies::{LONGEST_PERIOD_MS, Recent};
 use messages::accounts::domains::{self, Domain};
 use messages::base::jobs::failures;
 use messages::lists::conversation_lists::Filter;
@@ -10,6 +10,7 @@ use messages::reporting::live::entries::{Entries, Entry};
 use messages::reporting::live::{current, index};
 use messages::self_service::runs;
 use messages::{Store, leases};
+use reports::live::RecentLegs;
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 use std::time::Duration;
@@ -30,12 +31,19 @@ pub(super) struct SnapshotBuilder {
     tier: Arc<Tier>,
     domain: Domain,
     entries: Entries,
+    legs: RecentLegs,
     figures_due: Instant,
 }
 
 impl SnapshotBuilder {
     pub(super) fn new(tier: Arc<Tier>, domain: Domain) -> Self {
-        Self { tier, entries: Entries::new(&domain.id), domain, figures_due: Instant::now() }
+        Self {
+            tier,
+            entries: Entries::new(&domain.id),
+            domain,
+            legs: RecentLegs::new(LONGEST_PERIOD_MS),
+            figures_due: Instant::now(),
+        }
     }
 
     /// The snapshot after a previous one, with which it shares the tables that have not changed.
@@ -65,16 +73,17 @@ impl SnapshotBuilder {
 
     /// Until they are due, only those of new selections are read.
     async fn figures(
-        &self,
+        &mut self,
         former: &Figures,
         selections: &[Arc<Selection>],
         are_due: bool,
     ) -> Result<Figures> {
         let (store, domain) = (&self.tier.store, &self.domain.id);
         let mut figures = if are_due {
+            self.legs.update(store, domain).await?;
             Figures {
                 flows: former.flows.next(runs::count_active(store, domain).await?),
-                recent: Arc::new(former.recent.next(store, domain).await?),
+                recent: Arc::new(former.recent.next(&self.legs, store.now())),
                 ..Figures::default()
             }
         } else {

@@ -4,19 +4,18 @@
 
 use super::table::{Keyed, Table};
 use channels::Channel;
-use messages::Store;
 use messages::reporting::live::period::Period;
-use reports::live::{self, AGENT_MEASURES, QUEUE_MEASURES, QueueChannel, Totals};
+use reports::live::{AGENT_MEASURES, QUEUE_MEASURES, QueueChannel, RecentLegs, Totals};
 use reports::{Fraction, Measure};
 use serde::Serialize;
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 use ts_rs::TS;
-use web_base::Result;
 
 /// The periods that end now, from the shortest, with their minutes.
 const RECENT_PERIODS: [(Period, i64); 3] =
     [(Period::QuarterHour, 15), (Period::HalfHour, 30), (Period::Hour, 60)];
+pub(super) const LONGEST_PERIOD_MS: i64 = 60_000 * RECENT_PERIODS[2].1;
 
 /// The segments of a queue and channel.
 #[derive(Debug, Clone, PartialEq, Serialize, TS)]
@@ -123,16 +122,11 @@ pub(super) struct Recent {
 }
 
 impl Recent {
-    /// The next state. Each period adds its earlier minutes to the shorter one, so that a segment is read once.
-    pub(super) async fn next(&self, store: &Store, domain: &str) -> Result<Self> {
-        let now = store.now();
+    /// The next state.
+    pub(super) fn next(&self, legs: &RecentLegs, now: i64) -> Self {
         let mut next = Self::default();
-        let mut totals = BTreeMap::new();
-        let mut end = i64::MAX;
         for (period, minutes) in RECENT_PERIODS {
-            let start = now - minutes * 60_000;
-            totals = live::add_recent(store, domain, start..end, totals).await?;
-            end = start;
+            let totals = legs.totals_since(now - minutes * 60_000);
             let table = self.tallies.get(&period).cloned().unwrap_or_default();
             next.tallies.insert(period, table.next(QueueTally::all(&totals)));
             for (place, totals) in &totals {
@@ -140,6 +134,6 @@ impl Recent {
                 next.service.entry(place.queue.clone()).or_default().extend(service);
             }
         }
-        Ok(next)
+        next
     }
 }

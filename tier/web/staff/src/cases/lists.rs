@@ -119,12 +119,7 @@ async fn timeline(
 /// The number of cases that each filter finds.
 pub(crate) async fn count(caller: &Caller, CountRequest { filters }: CountRequest) -> Result<Vec<i64>> {
     limits::count("views", filters.len(), COUNTED_MAX)?;
-    let user = visibility(caller).await?;
-    let mut counts = Vec::new();
-    for filter in &filters {
-        counts.push(lists::count(caller.store(), &user, filter).await?);
-    }
-    Ok(counts)
+    Ok(lists::counts(caller.store(), &visibility(caller).await?, &filters).await?)
 }
 
 fn editor(caller: &Caller) -> Editor<'_> {

@@ -149,7 +149,7 @@ answers! {
 
 pub(crate) async fn search(caller: &Caller, request: Search) -> Result<Vec<Found>> {
     let search::Found { matches, more } =
-        search::find(caller.store(), &caller.user.account, &request.query).await?;
+        search::find(&caller.lists(), &caller.user.account, &request.query).await?;
     let mut found: Vec<Found> = matches.into_iter().map(|found| Found { found, more: None }).collect();
     // The released response is an array, so its last entry carries the flag.
     if let Some(last) = found.last_mut() {

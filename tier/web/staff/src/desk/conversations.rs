@@ -84,11 +84,11 @@ pub(crate) async fn inbox(caller: &Caller, ListRequest { filter }: ListRequest) 
     let queues = caller.queues().await?;
     let unowned = Filter { subjects_only: !caller.domain.settings.preview, ..filter.clone() };
     let scope = Scope::Inbox(&caller.domain.id, &queues);
-    let mut page = conversation_lists::page(caller.store(), scope, &unowned).await?;
+    let mut page = conversation_lists::page(&caller.lists(), scope, &unowned).await?;
     page.rows.iter_mut().for_each(|row| hide_preview(caller, row));
     let count = match unowned.after.is_none() && page.next.is_none() {
         true => page.rows.len() as i64,
-        false => conversation_lists::count(caller.store(), scope, &unowned).await?,
+        false => conversation_lists::count(&caller.lists(), scope, &unowned).await?,
     };
     let mine = conversation_lists::ids_of_work(caller.store(), caller.agent(), &filter).await?;
     Ok(Inbox { page, count, mine, queues })
@@ -104,7 +104,7 @@ pub(crate) async fn mine(
 
 pub(crate) async fn history(caller: &Caller, request: ListRequest) -> Result<Page> {
     let filter = Filter { newest_first: true, ..caller.confine(request.filter) };
-    Ok(conversation_lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?)
+    Ok(conversation_lists::page(&caller.lists(), Scope::Ended(&caller.domain.id), &filter).await?)
 }
 
 /// A filter within the conversations that the caller's agent has handled.
@@ -120,7 +120,7 @@ fn own(caller: &Caller, filter: Filter) -> Result<Filter> {
 
 pub(crate) async fn own_history(caller: &Caller, request: ListRequest) -> Result<Page> {
     let filter = Filter { newest_first: true, ..own(caller, request.filter)? };
-    Ok(conversation_lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?)
+    Ok(conversation_lists::page(&caller.lists(), Scope::Ended(&caller.domain.id), &filter).await?)
 }
 
 /// The length of the caller's history. It has its own endpoint, because counting may take longer than reading a page.
@@ -128,7 +128,7 @@ pub(crate) async fn total(caller: &Caller, ListRequest { filter }: ListRequest) 
     let filter =
         if caller.has(Right::ViewConversations) { caller.confine(filter) } else { own(caller, filter)? };
     let count =
-        conversation_lists::count_up_to(caller.store(), Scope::Ended(&caller.domain.id), &filter, TOTAL_MAX)
+        conversation_lists::count_up_to(&caller.lists(), Scope::Ended(&caller.domain.id), &filter, TOTAL_MAX)
             .await?;
     Ok(HistoryTotal { count: count.unwrap_or(TOTAL_MAX), has_more: count.is_none() })
 }

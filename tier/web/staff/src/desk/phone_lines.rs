@@ -42,7 +42,7 @@ async fn own_lines(caller: &Caller, touchpoint_configs: &[TouchpointConfig]) -> 
     let mut ranked = Vec::new();
     for touchpoint_config in touchpoint_configs.iter().filter(|_| !caller.agent().is_empty()) {
         let Some(settings) = touchpoint_config.calls() else { continue };
-        let touchpoint = cluster_config::get(caller.store(), &touchpoint_config.touchpoint).await?;
+        let touchpoint = cluster_config::settings_of(caller.store(), &touchpoint_config.touchpoint).await?;
         let is_shared = touchpoint.dedicated_agent.is_empty();
         if is_shared || caller.is(&touchpoint.dedicated_agent) {
             let is_foreign = !caller.queues().await?.iter().any(|queue| touchpoint.queues.contains(queue));

@@ -3,12 +3,14 @@
 use super::conversations;
 use channels::registry;
 use messages::base::limits;
+use messages::base::signals::{Subscription, Topic};
 use messages::lists::conversation_lists::Summary;
 use messages::lists::desk_summaries::{self, Work};
 use messages::new_id;
 use messages::staff::desk_locks::{self, Holder};
 use messages::voice::calls;
 use messages::voice::conferences::lookups;
+use tokio::sync::mpsc;
 use tokio::time::Instant;
 use web_base::Caller;
 use web_base::api::{Nothing, answers};
@@ -63,7 +65,21 @@ pub(crate) enum Desk {
     Here {
         session: Session,
         claim: Box<Claim>,
+        /// The claims of other sockets.
+        rivals: Box<Subscription>,
     },
+}
+
+pub(crate) enum DeskEvent {
+    Changed,
+    /// The session has ended for this reason.
+    Ended(String),
+    /// Another socket may have taken the desk.
+    Claimed,
+}
+
+fn other_socket() -> Problem {
+    Problem::unavailable("the window has another socket")
 }
 
 impl Desk {
@@ -74,12 +90,19 @@ impl Desk {
             window: limits::required("window's id", window)?,
             socket: new_id(),
         };
-        if desk_locks::claim(caller.store(), &caller.user, &claim.window, &claim.socket, force).await? {
-            let client = caller.agent_cluster()?.client;
-            let session = Session::open(client, claim.agent.clone(), Some(claim.clone()));
-            return Ok(Self::Here { session, claim: Box::new(claim) });
+        desk_locks::claim(caller.store(), &claim.agent, &claim.window, &claim.socket, force).await?;
+        // If this signal is lost, the cluster still ends the session when another window opens one.
+        let mut rivals = Box::new(caller.store().subscribe(Topic::Desk(&claim.agent)).seldom_unprompted());
+        rivals.changed().await;
+        match claim.holder().await? {
+            Holder::Socket => {
+                let session =
+                    Session::open(caller.agent_cluster()?.client, claim.agent.clone(), Some(claim.clone()));
+                Ok(Self::Here { session, claim: Box::new(claim), rivals })
+            }
+            Holder::Window => Err(other_socket()),
+            Holder::Other => Ok(Self::Off("elsewhere".to_owned())),
         }
-        Ok(Self::Off("elsewhere".to_owned()))
     }
 
     /// True if another window has taken the desk. Another socket of this window fails it: a page that is still here then
@@ -88,7 +111,7 @@ impl Desk {
         let Self::Here { claim, .. } = self else { return Ok(false) };
         match claim.holder().await? {
             Holder::Socket => Ok(false),
-            Holder::Window => Err(Problem::unavailable("the window has another socket")),
+            Holder::Window => Err(other_socket()),
             Holder::Other => {
                 *self = Self::Off("replaced".to_owned());
                 Ok(true)
@@ -98,22 +121,25 @@ impl Desk {
 
     pub(crate) async fn release(&mut self, caller: &Caller, reason: String) -> Result {
         if let Self::Here { claim, .. } = std::mem::replace(self, Self::Off(reason)) {
-            desk_locks::release(caller.store(), &caller.user, &claim.socket).await?;
+            desk_locks::release(caller.store(), &claim.agent, &claim.socket).await?;
         }
         Ok(())
     }
 
-    pub(crate) fn beat(&self, active: bool) {
-        if let Self::Here { session, .. } = self {
-            session.beat(active);
-        }
+    pub(crate) fn beats(&self) -> Option<&mpsc::Sender<bool>> {
+        if let Self::Here { session, .. } = self { Some(session.beats()) } else { None }
     }
 
-    /// Waits for a change in the session, and returns the reason if it has ended. Safe to cancel.
-    pub(crate) async fn changed(&mut self) -> Option<String> {
-        let Self::Here { session, .. } = self else { return std::future::pending().await };
-        let closed = session.state.changed().await.is_err();
-        session.state.borrow().ended.clone().or_else(|| closed.then(|| "logged_out".to_owned()))
+    /// Safe to cancel.
+    pub(crate) async fn changed(&mut self) -> DeskEvent {
+        let Self::Here { session, rivals, .. } = self else { return std::future::pending().await };
+        let is_closed = tokio::select! {
+            changed = session.state.changed() => changed.is_err(),
+            _ = rivals.changed() => return DeskEvent::Claimed,
+        };
+        let reason =
+            session.state.borrow().ended.clone().or_else(|| is_closed.then(|| "logged_out".to_owned()));
+        reason.map_or(DeskEvent::Changed, DeskEvent::Ended)
     }
 
     /// The whole state of the desk, for the page.

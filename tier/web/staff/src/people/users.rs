@@ -241,6 +241,6 @@ requests! {
 pub(crate) async fn save_signature(caller: &Caller, request: Signature) -> Result<Nothing> {
     let tx = caller.store().begin().await?;
     messages::staff::signatures::save(&tx, &caller.user.id, &request.html).await?;
-    tx.wake(messages::base::signals::Topic::Directory(&caller.domain.id));
+    tx.wake(messages::base::signals::Topic::User(&caller.user.id));
     crate::done(tx).await
 }

@@ -8,6 +8,7 @@ mod site;
 pub use embedded::Assets;
 pub use entry::Entry;
 pub(super) use site::Site;
+pub use site::gzip;
 
 use super::{Request, no_such_endpoint};
 use crate::{Problem, Result};

@@ -107,7 +107,7 @@ impl Site {
     }
 }
 
-fn gzip(text: &str) -> Bytes {
+pub fn gzip(text: &str) -> Bytes {
     let mut bytes = Vec::new();
     flate2::read::GzEncoder::new(text.as_bytes(), flate2::Compression::default())
         .read_to_end(&mut bytes)

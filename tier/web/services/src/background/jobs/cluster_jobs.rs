@@ -19,7 +19,7 @@ use std::time::Duration;
 use tokio::time::{Instant, timeout_at};
 use tracing::{Instrument, Span};
 use web_base::cluster::{Actor, Cluster};
-use web_base::{Problem, Result, Tier};
+use web_base::{Problem, Result, Tier, admission};
 
 /// The supervisor in whose name a conversation follows its case.
 const CASE_SUPERVISOR: &str = "case";
@@ -31,6 +31,7 @@ const SKILL_MS: u64 = 60_000;
 const REFUSED_PAUSE_MAX_MS: i64 = 60_000;
 /// From a start's response to its event. After that the job gives its place to others, and the start is repeated.
 const ARRIVAL_MAX: Duration = Duration::from_millis(500);
+const FOLLOWER_BEHIND_FROM: Duration = Duration::from_millis(250);
 /// The follower may be late by this much without a fault, as when it takes a domain over.
 const FOLLOWER_LATE_MAX_MS: i64 = 2 * messages::leases::LEASE_MS;
 
@@ -59,6 +60,13 @@ pub(crate) async fn make(tier: &Tier, store: &Store, job: &mut Job) -> Result {
     if tier.store.now() - job.created_at >= FOLLOWER_LATE_MAX_MS {
         return Err(problem);
     }
+    // The cluster has the start, and a repetition would only slow the follower down. If that fails, the end of the
+    // job's lease brings it back.
+    if matches!(job.task, Task::Start(_))
+        && admission::follower_lag(tier, &job.place.domain).await? >= FOLLOWER_BEHIND_FROM
+    {
+        return Ok(());
+    }
     // This is no failure yet, so it is not logged as one.
     let tx = tier.store.begin().await?;
     // The follower holds a start's job while it stores the arrival. Dozens of jobs that waited for it would take all
@@ -78,7 +86,7 @@ async fn send_request(tier: &Tier, store: &Store, job: &mut Job) -> Attempt {
     {
         return Ok(retry::never(&tier.store, job).await?);
     }
-    let is_booked = conversation.is_call && calls::get(&tier.store, &conversation.id).await?.is_booked;
+    let is_booked = conversation.is_call && calls::get(store, &conversation.id).await?.is_booked;
     let refusal = match request(&job.task, conversation, is_booked)? {
         Some((method, mut request)) => {
             request["mutation"] = json!({ "request_id": job.request_id });

@@ -70,11 +70,6 @@ impl BrowserPhone {
         };
         Ok(Self { is_available, preferences })
     }
-
-    /// The preferences that a window must keep up to date.
-    pub(crate) fn preferences_in_use(&self) -> Option<Preferences> {
-        self.is_available.then_some(self.preferences)
-    }
 }
 
 fn carry_audio(touchpoint_configs: &[TouchpointConfig]) -> bool {
