@@ -1,5 +1,7 @@
 // A new installation of one build, with a PostgreSQL of its own.
 
+import { readFileSync } from "node:fs";
+import { FOR_GENERATOR } from "../../tier/tests/harness/load-generator.js";
 import { folder, freeAddress, launch, postgres } from "../../tier/tests/harness/processes.js";
 import { delayLine } from "./delay-line.mjs";
 
@@ -8,10 +10,9 @@ const DATABASE_SETTINGS = {
   max_wal_size: "8GB",
   shared_preload_libraries: "pg_stat_statements",
 };
-/** The generator makes all people as one user. */
-const FLAGS = "--web-proxies 127.0.0.1 --webhook-networks 127.0.0.1/32 --web-limits user_calls=600000".split(" ");
 const COUNTS = `SELECT (SELECT sum(calls) FROM pg_stat_statements(false)), sum(xact_commit + xact_rollback),
   pg_current_wal_lsn() - '0/0' FROM pg_stat_database`;
+const READY = /\{.*"ready".*\}/;
 const range = (length) => [...Array(length).keys()];
 
 async function startDatabase(furtherSettings) {
@@ -24,26 +25,54 @@ async function startDatabase(furtherSettings) {
   return { ...database, pid: (await database.sql("SELECT pg_read_file('postmaster.pid')")).split("\n")[0] };
 }
 
-/** The first instance is also the node. `delayMs` is added to each round trip to the database. */
-export async function install(program, { instances = 1, delayMs = 0, databaseSettings } = {}) {
-  const [database, data, node] = [await startDatabase(databaseSettings), folder(), await freeAddress()];
+/** An instance of the web tier, which can be started again at its address. */
+async function instance(program, args) {
+  const web = await freeAddress();
+  const runs = [];
+  async function start() {
+    runs.push(launch(program, [...args, "--web", web, ...FOR_GENERATOR]));
+    await runs.at(-1).printed(READY);
+  }
+  await start();
+  return {
+    url: `http://${web}`,
+    start,
+    process: () => runs.at(-1),
+    log: () => runs.map(({ output }) => output).join(""),
+    /** Without mapped files, and 0 while it is stopped. */
+    memoryMib() {
+      const { pid, exitCode, signalCode } = runs.at(-1).child;
+      if (exitCode !== null || signalCode) return 0;
+      return Number(/RssAnon:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1] ?? 0) / 1024;
+    },
+  };
+}
+
+/** The first instance is also the node, unless `isNodeApart`. `delayMs` is added to each round trip to the database. */
+export async function install(program, { instances: count = 1, isNodeApart, delayMs = 0, databaseSettings } = {}) {
+  const [database, data, address] = [await startDatabase(databaseSettings), folder(), await freeAddress()];
   const line = delayMs ? await delayLine(database.address, delayMs) : undefined;
   const store = line ? database.url.replace(database.address, line.address) : database.url;
-  const started = [];
-  for (const index of range(instances)) {
-    const role = index ? ["web", "--cluster", node] : ["serve", "--listen", node];
-    const web = await freeAddress();
-    const server = launch(program, [...role, "--data", data, "--store", store, "--web", web, ...FLAGS]);
-    await server.printed(/\{.*"ready".*\}/);
-    started.push({ server, url: `http://${web}` });
+  const serving = ["serve", "--listen", address, "--data", data];
+  const node = isNodeApart ? launch(program, serving) : undefined;
+  await node?.printed(READY);
+  const instances = [];
+  for (const index of range(count)) {
+    const role = index || node ? ["web", "--cluster", address, "--data", data] : serving;
+    instances.push(await instance(program, [...role, "--store", store]));
   }
-  const [link] = await started.at(-1).server.printed(/http\S+#\S+/);
+  const [link] = await instances.at(-1).process().printed(/http\S+#\S+/);
+  const watched = (name, { child }) => ["--process", `${name}=${child.pid}`];
   return {
     line,
-    log: () => started.map(({ server }) => server.output).join(""),
+    database,
+    instances,
+    log: () => instances.map((one) => one.log()).join("") + (node?.output ?? ""),
     generatorFlags: [
-      ...["--link", link, "--url", started.map(({ url }) => url).join(",")],
-      ...started.flatMap(({ server }) => ["--process", `product=${server.child.pid}`]),
+      ...["--link", link, "--url", instances.map(({ url }) => url).join(",")],
+      ...instances.flatMap((one) => watched("product", one.process())),
+      ...(node ? instances.flatMap((one, at) => watched(`instance-${at + 1}`, one.process())) : []),
+      ...(node ? watched("product", node) : []),
       ...["--process", `database=${database.pid}`],
     ],
     /** The database's work a second, while `wait` runs. */

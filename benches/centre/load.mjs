@@ -6,7 +6,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { cleanUp, folder, launch } from "../../tier/tests/harness/processes.js";
 import { install } from "./installation.mjs";
 
-const LARGE_CENTRE = readFileSync(new URL("../../simulator/profiles/large-centre.toml", import.meta.url), "utf8");
+/** The text of a shipped profile. */
+export const shipped = (name) => readFileSync(new URL(`../../simulator/profiles/${name}.toml`, import.meta.url), "utf8");
+
+const LARGE_CENTRE = shipped("large-centre");
 /** Of that profile at its own speed: eight conversations a second, with 9.17 messages each. */
 const MESSAGES_PER_S = 73.3;
 /** After a run, its desks' sessions end and its last figures are summed. */
@@ -29,7 +32,6 @@ const firstStage = (generator) =>
 /** The database's work in the second half of the arrivals, in which the generator also takes its figures. */
 async function steadyRates(site, generator, seconds) {
   const half = () => Promise.race([sleep(seconds * 500, undefined, { ref: false }), generator.ended]);
-  if (!(await firstStage(generator))) return;
   await half();
   return site.rates(half);
 }
@@ -40,13 +42,16 @@ function processorTicks() {
   return { all: ticks.reduce((sum, count) => sum + count), stolen: ticks.at(-1) };
 }
 
-/** Gives the function that makes a run. Progress goes to standard error. */
+/**
+ * Gives the function that makes a run. Progress goes to standard error. A load may have its own `profile`, and a function
+ * `during` that acts on the installation while customers arrive.
+ */
 export function runner(options) {
   async function run(site, name, { speed = 1, agents = options.agents, messagesPerS = MESSAGES_PER_S, ...more }) {
-    const { seconds = options.seconds, isSearch, endsIdle } = more;
+    const { seconds = options.seconds, isSearch, endsIdle, during } = more;
     const files = join(options.reports ?? folder(), name);
     const json = join(folder(), "report.json");
-    writeFileSync(`${files}.toml`, profile(agents, messagesPerS));
+    writeFileSync(`${files}.toml`, more.profile ?? profile(agents, messagesPerS));
     const before = processorTicks();
     const generator = launch(options.generator, [
       ...["centre", ...site.generatorFlags, "--profile", `${files}.toml`, "--keep"],
@@ -54,7 +59,8 @@ export function runner(options) {
       ...(isSearch ? ["--find-limit", "--max", options.threshold] : []),
     ]);
     for (const stream of [generator.child.stdout, generator.child.stderr]) stream.pipe(process.stderr);
-    const rates = isSearch ? undefined : await steadyRates(site, generator, seconds);
+    const isMeasured = !isSearch && (await firstStage(generator));
+    const [rates, seen] = isMeasured ? await Promise.all([steadyRates(site, generator, seconds), during?.(site, seconds)]) : [];
     await generator.ended;
     const after = processorTicks();
     const stolenShare = (after.stolen - before.stolen) / (after.all - before.all);
@@ -70,14 +76,14 @@ export function runner(options) {
       process.exitCode = 1;
     }
     const idleRates = endsIdle && (await sleep(SETTLING_MS).then(() => site.rates(() => sleep(IDLE_MS))));
-    return { stages, stage: stages[0], rates, idleRates, stolenShare, delayMs: site.line?.meanMs() };
+    return { stages, stage: stages[0], delivery, seen, rates, idleRates, stolenShare, delayMs: site.line?.meanMs() };
   }
 
   return async (build, purpose, load) => {
     const name = `${build.name}-${purpose}`;
     console.error(`\n== ${name}`);
     try {
-      const site = await install(build.program, { ...load, databaseSettings: options.databaseSettings });
+      const site = await install(build.program, { delayMs: options.delayMs, ...load, databaseSettings: options.databaseSettings });
       return await run(site, name, load);
     } finally {
       await cleanUp();

@@ -19,13 +19,17 @@ Measures of each build:
   cost       Processor time, statements, transactions and database log per message, at half its limit.
   light      The same figures at 20 messages per second, with the median time to the desk.
   idle       Statements per second, with the centre set up and no desk open.
+  calls      Processor time and statements per call, at 10 calls per second.
+  outage     Waits, refusals and the follower's lag with the profile outage.
+  shift-change  The same with that profile, and with its chats alone.
+  rollout    Lost sessions and memory with that profile, when two instances restart and one is then killed.
 
 Measures of this build:
   delay      The limit with and without 2 ms more on each round trip to the database. A relay adds
              the delay, and takes processor time itself. The title gives the delay that it achieved.
   overload   The rate that it serves at twice its limit's load, and the limit.
   desks      The cost with ten times the agents and with the usual number, at half its limit.
-  instances  The cost with two instances and with one, at half its limit.
+  instances  The cost with one, two and three instances beside the node, at half its limit.
 
 Flags:
   --binary FILE         This build's centralita. The default is in target/release.
@@ -38,6 +42,7 @@ Flags:
                         One near the limit saves stages.
   --against-speed N     The same for the other build.
   --agents N            The usual number of agents. The default is 500.
+  --database-delay MS   Time that a relay adds to each round trip to the database. The default is 0.
   --database-setting NAME=VALUE
                         A further setting of PostgreSQL for both builds. It can be repeated.
   --reports FOLDER      A folder for each run's profile, reports and server log.
@@ -59,6 +64,7 @@ function readArguments() {
       speed: text("1"),
       "against-speed": text("1"),
       agents: text("500"),
+      "database-delay": text("0"),
       "database-setting": { type: "string", multiple: true, default: [] },
       reports: { type: "string" },
     },
@@ -89,6 +95,7 @@ function readOptions({ values, positionals }) {
     threshold: values.max,
     seconds: Math.round(number("seconds", 4)),
     agents: Math.round(number("agents", 20)),
+    delayMs: number("database-delay", 0),
     databaseSettings: Object.fromEntries(values["database-setting"].map(setting)),
     reports: values.reports,
   };

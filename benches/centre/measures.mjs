@@ -1,13 +1,16 @@
 // The measures. Each is a ratio: between the two builds, or between two runs of this one.
 
+import { peaks } from "./peaks.mjs";
+import { figure, show } from "./table.mjs";
+
 const DELAY_MS = 2;
 const LIGHT_MESSAGES_PER_S = 20;
 const DESKS_FACTOR = 10;
 /** A search that has ended by itself has a broken stage within this factor of its limit. */
 const PRECISION = 1.101;
 
-const figure = (value) => (Number.isFinite(value) ? `${Number(value.toPrecision(3))}` : "-");
 const cost = ({ stage }, ...names) => names.reduce((ms, name) => ms + (stage.usage[name]?.ms_per_message ?? NaN), 0);
+const busiest = (run) => Math.max(...[1, 2, 3].map((number) => cost(run, `instance-${number}`) || 0));
 const toDesk = ({ stage }) => stage.times.to_desk ?? {};
 const perMessage = ({ stage, rates }, name) => rates[name] / stage.messages_per_s;
 
@@ -28,20 +31,6 @@ const COSTS = {
   "transactions a message": (run) => perMessage(run, "transactions"),
   "log a message, kB": (run) => perMessage(run, "logBytes") / 1000,
 };
-
-/** Prints a table with a column for each of one or two runs, and the first one's ratio to the second. */
-function show(title, rows, runs) {
-  const line = (label, cells) => console.log(label.padEnd(40) + cells.map((cell) => cell.padStart(14)).join(""));
-  const withRatio = (cells, ratio) => (cells.length === 2 ? [...cells, ratio] : cells);
-  console.log(`\n${title}`);
-  line("", withRatio(Object.keys(runs), "ratio"));
-  for (const [label, read] of Object.entries(rows)) {
-    const values = Object.values(runs).map(read);
-    line(`  ${label}`, withRatio(values, values[0] / values[1]).map(figure));
-  }
-  for (const [name, { stage, remark }] of Object.entries(runs))
-    for (const words of [...stage.breaches, remark].filter(Boolean)) console.log(`  ${name}: ${words}`);
-}
 
 /** A function that runs once for each build. */
 function once(work) {
@@ -96,8 +85,12 @@ export function measures({ builds, threshold, agents }, run) {
       show("The same load with more desks", COSTS, { [`${many} desks`]: more, [`${agents} desks`]: usual });
     },
     async instances() {
-      const [one, two] = [await atHalf(own), await atShare(own, 0.5, "instances", { instances: 2 })];
-      show("The same load with two instances", COSTS, { two, one });
+      const withInstances = (instances) => atShare(own, 0.5, `instances-${instances}`, { instances, isNodeApart: true });
+      const rows = { ...COSTS, "busiest instance, ms a message": busiest };
+      const one = await withInstances(1);
+      show("The same load with two instances", rows, { two: await withInstances(2), one });
+      show("The same load with three instances", rows, { three: await withInstances(3), one });
     },
+    ...peaks(builds, run),
   };
 }

@@ -1,13 +1,14 @@
 // The load generator, against a closed cluster and its tier.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { createServer, request } from "node:http";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { after, before, describe, it } from "node:test";
 import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { company, setUp, signIn, user } from "../harness/company.js";
+import { generator } from "../harness/load-generator.js";
 import { LOOPBACK, mailServer, needsMail, SUPPORT } from "../harness/mail/servers.js";
 import { BINARY, cleanUp, folder, launch, listen } from "../harness/processes.js";
 import { settle } from "../harness/settle.js";
@@ -30,19 +31,6 @@ ${queues}
 agents = 4
 supervisors = 1
 ${more}`;
-
-/** Starts a generator. Its `result` has the exit code and the report. */
-function generator(link, text, ...args) {
-  const [file, json] = ["profile.toml", "report.json"].map((name) => join(folder(), name));
-  writeFileSync(file, text);
-  const env = { CENTRALITA_LINK: link, CENTRALITA_MAIL_PASSWORD: "secret" };
-  const running = launch(BINARY, ["centre", "--profile", file, "--json", json, ...args], { env });
-  const result = new Promise((resolve) => running.child.on("close", resolve)).then((status) => {
-    const written = existsSync(json) && readFileSync(json, "utf8");
-    return { status, json, output: running.output, report: written && JSON.parse(written) };
-  });
-  return Object.assign(running, { result });
-}
 
 function assertWhole({ status, output, report }) {
   assert.equal(status, 0, output);

@@ -1,7 +1,10 @@
-// Counts the statements and transactions that reach a PostgreSQL server, from the messages of its protocol.
+// Counts the statements, transactions and returned rows that reach a PostgreSQL server, from the messages of its protocol.
 
 import { connect, createServer } from "node:net";
-import { defer, listen } from "../processes.js";
+import { FOR_GENERATOR } from "../load-generator.js";
+import { defer, listen, postgres, serve } from "../processes.js";
+
+const WRITES = /^(INSERT|UPDATE|DELETE)/;
 
 /** Calls `take` with the type and body of each message that a server sends. */
 function onMessages(socket, take) {
@@ -17,17 +20,21 @@ function onMessages(socket, take) {
   });
 }
 
-/** `BEGIN`, `SET` and `COMMIT` count as statements, and a statement outside a transaction counts as one. */
+/** `BEGIN`, `SET` and `COMMIT` count as statements, and a statement outside a transaction counts as one. A commit is a
+ * transaction that writes. */
 export async function statementCounter(database) {
-  const counts = { statements: 0, transactions: 0 };
+  const counts = { statements: 0, transactions: 0, commits: 0, rows: 0 };
   const server = createServer({ noDelay: true }, (client) => {
     const backend = connect({ host: "127.0.0.1", port: database.address.split(":")[1], noDelay: true });
-    let hasRun = false;
+    let [hasRun, hasWritten] = [false, false];
     onMessages(backend, (type, body) => {
       const isComplete = type === "C" || type === "E";
       const isOutsideTransaction = type === "Z" && String(body) === "I";
+      if (type === "D") counts.rows += 1;
       if (isComplete) counts.statements += 1;
       if (isOutsideTransaction && hasRun) counts.transactions += 1;
+      if (isOutsideTransaction && hasWritten) counts.commits += 1;
+      hasWritten = !isOutsideTransaction && (hasWritten || (type === "C" && WRITES.test(body)));
       hasRun = isComplete || (hasRun && !isOutsideTransaction);
     });
     for (const [from, to] of [
@@ -39,4 +46,12 @@ export async function statementCounter(database) {
     }
   });
   return { url: `postgres://centralita@127.0.0.1:${await listen(server)}/postgres?sslmode=disable`, counts };
+}
+
+/** A node and its tier on a database whose work is counted. */
+export async function countedServer(args = []) {
+  const database = await postgres();
+  const { url, counts } = await statementCounter(database);
+  const server = await serve({ args: ["--store", url, ...FOR_GENERATOR, ...args] });
+  return { database, counts, web: server.web, link: await server.link() };
 }

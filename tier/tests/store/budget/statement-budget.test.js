@@ -2,16 +2,15 @@
 // marks, jobs, the live view, the search index and all upkeep.
 
 import assert from "node:assert/strict";
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { afterEach, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { company, setUp } from "../../harness/company.js";
+import { generator } from "../../harness/load-generator.js";
 import { eachOf } from "../../harness/people.js";
-import { BINARY, cleanUp, folder, launch, needsPostgres, postgres, serve, until } from "../../harness/processes.js";
+import { cleanUp, needsPostgres, until } from "../../harness/processes.js";
 import { settle } from "../../harness/settle.js";
 import { runSql } from "../../harness/store/sql.js";
-import { statementCounter } from "../../harness/store/statement-counter.js";
+import { countedServer } from "../../harness/store/statement-counter.js";
 import { QUESTION, REFUNDS } from "../../knowledge/desk.js";
 import { publish } from "../../knowledge/library.js";
 import { startModelServer, useModel } from "../../knowledge/model-server.js";
@@ -49,14 +48,6 @@ agents = 24
 queues_each = 3
 conversations_each = 3
 supervisors = 1`;
-
-async function countedServer() {
-  const database = await postgres();
-  const { url, counts } = await statementCounter(database);
-  const networks = ["--web-proxies", "127.0.0.1", "--webhook-networks", "127.0.0.1/32"];
-  const server = await serve({ args: ["--store", url, ...networks] });
-  return { database, counts, web: server.web, link: await server.link() };
-}
 
 /** The generator has the only session, so this changes the setting as another instance would. */
 const enableMessageSearch = (database) =>
@@ -113,9 +104,7 @@ describe("the statement budget", needsPostgres, () => {
 
   it("holds for a message at light load", async (test) => {
     const { database, counts, link } = await countedServer();
-    const profile = join(folder(), "profile.toml");
-    writeFileSync(profile, PROFILE);
-    const generator = launch(BINARY, ["centre", "--profile", profile, "--keep"], { env: { CENTRALITA_LINK: link } });
+    const load = generator(link, PROFILE, "--keep");
     const countsAt = (wanted) =>
       until(async () => {
         await sleep(500);
@@ -129,7 +118,7 @@ describe("the statement budget", needsPostgres, () => {
     const first = await countsAt(WARM_UP_MESSAGES);
     const last = await countsAt(first.messages + COUNTED_MESSAGES);
     const indexed = await database.sql("SELECT COUNT(DISTINCT conversation) FROM word");
-    await generator.stop();
+    await load.stop();
     assert.ok(Number(indexed) > 0, "no message was indexed");
 
     const perMessage = (name) => (last[name] - first[name]) / (last.messages - first.messages);
