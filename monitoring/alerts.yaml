@@ -181,6 +181,14 @@ groups:
         annotations:
           summary: "{{ $labels.touchpoint }} is not registered at its exchange"
           runbook: docs/operate/alerts/CentralitaExchangeUnreachable.md
+      - alert: CentralitaLineNearLimit
+        expr: sum by (namespace, job, touchpoint, limit) (avg_over_time(centralita_voice_limit_use[1m])) > 0.75
+        for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: "The line {{ $labels.touchpoint }} is near its limit ({{ $labels.limit }})"
+          runbook: docs/operate/alerts/CentralitaLineNearLimit.md
       - alert: CentralitaConnectionFailing
         expr: max by (namespace, job, connection) (centralita_connection_failing) > 0
         for: 5m
@@ -231,6 +239,14 @@ groups:
         annotations:
           summary: "The tier refuses new conversations"
           runbook: docs/operate/alerts/CentralitaTierOverloaded.md
+      - alert: CentralitaListsRefused
+        expr: sum by (namespace, job) (rate(centralita_store_refused_lists_total{reason="no_turn"}[5m])) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Lists and searches wait too long for the database"
+          runbook: docs/operate/alerts/CentralitaListsRefused.md
       - alert: CentralitaStoreNotWritable
         expr: centralita_store_writable == 0
         for: 1m
@@ -360,7 +376,7 @@ groups:
     rules:
       - alert: CentralitaMediaFull
         expr: |
-          sum by (namespace, job) (centralita_media_rooms) > 0.8 * sum by (namespace, job) (centralita_media_rooms_max)
+          sum by (namespace, job) (centralita_media_rooms) > 0.6 * sum by (namespace, job) (centralita_media_rooms_max)
           or sum by (namespace, job) (rate(centralita_media_refusals_total{reason=~"full|share|port"}[10m])) > 0
         for: 2m
         labels:

@@ -329,12 +329,34 @@ tests:
     input_series:
       - *scraped
       - series: centralita_media_rooms
-        values: 300x20 450x30
+        values: 250x20 350x30
       - series: centralita_media_rooms_max
         values: 500x51
     promql_expr_test:
       - { expr: ALERTS, eval_time: 20m, exp_samples: [] }
       - expr: count(ALERTS{alertname="CentralitaMediaFull", alertstate="firing"})
+        eval_time: 50m
+        exp_samples: [{ labels: "{}", value: 1 }]
+  - interval: 1m
+    input_series:
+      - *scraped
+      - series: centralita_voice_limit_use{touchpoint="touch_1_1", limit="calls"}
+        values: 0.7x20 0.8x30
+    promql_expr_test:
+      - { expr: ALERTS, eval_time: 20m, exp_samples: [] }
+      - expr: count(ALERTS{alertname="CentralitaLineNearLimit", alertstate="firing"})
+        eval_time: 50m
+        exp_samples: [{ labels: "{}", value: 1 }]
+  - interval: 1m
+    input_series:
+      - *scraped
+      - series: centralita_store_refused_lists_total{reason="too_slow"}
+        values: 0+5x51
+      - series: centralita_store_refused_lists_total{reason="no_turn"}
+        values: 0x20 5+5x30
+    promql_expr_test:
+      - { expr: ALERTS, eval_time: 20m, exp_samples: [] }
+      - expr: count(ALERTS{alertname="CentralitaListsRefused", alertstate="firing"})
         eval_time: 50m
         exp_samples: [{ labels: "{}", value: 1 }]
   - interval: 1m
