@@ -61,7 +61,10 @@ export async function install(program, { instances: count = 1, isNodeApart, dela
     const role = index || node ? ["web", "--cluster", address, "--data", data] : serving;
     instances.push(await instance(program, [...role, "--store", store]));
   }
-  const [link] = await instances.at(-1).process().printed(/http\S+#\S+/);
+  const [link] = await instances
+    .at(-1)
+    .process()
+    .printed(/http\S+#\S+/);
   const watched = (name, { child }) => ["--process", `${name}=${child.pid}`];
   return {
     line,

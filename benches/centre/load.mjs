@@ -7,7 +7,8 @@ import { cleanUp, folder, launch } from "../../tier/tests/harness/processes.js";
 import { install } from "./installation.mjs";
 
 /** The text of a shipped profile. */
-export const shipped = (name) => readFileSync(new URL(`../../simulator/profiles/${name}.toml`, import.meta.url), "utf8");
+export const shipped = (name) =>
+  readFileSync(new URL(`../../simulator/profiles/${name}.toml`, import.meta.url), "utf8");
 
 const LARGE_CENTRE = shipped("large-centre");
 /** Of that profile at its own speed: eight conversations a second, with 9.17 messages each. */
@@ -60,7 +61,9 @@ export function runner(options) {
     ]);
     for (const stream of [generator.child.stdout, generator.child.stderr]) stream.pipe(process.stderr);
     const isMeasured = !isSearch && (await firstStage(generator));
-    const [rates, seen] = isMeasured ? await Promise.all([steadyRates(site, generator, seconds), during?.(site, seconds)]) : [];
+    const [rates, seen] = isMeasured
+      ? await Promise.all([steadyRates(site, generator, seconds), during?.(site, seconds)])
+      : [];
     await generator.ended;
     const after = processorTicks();
     const stolenShare = (after.stolen - before.stolen) / (after.all - before.all);
@@ -83,7 +86,11 @@ export function runner(options) {
     const name = `${build.name}-${purpose}`;
     console.error(`\n== ${name}`);
     try {
-      const site = await install(build.program, { delayMs: options.delayMs, ...load, databaseSettings: options.databaseSettings });
+      const site = await install(build.program, {
+        delayMs: options.delayMs,
+        ...load,
+        databaseSettings: options.databaseSettings,
+      });
       return await run(site, name, load);
     } finally {
       await cleanUp();

@@ -85,7 +85,8 @@ export function measures({ builds, threshold, agents }, run) {
       show("The same load with more desks", COSTS, { [`${many} desks`]: more, [`${agents} desks`]: usual });
     },
     async instances() {
-      const withInstances = (instances) => atShare(own, 0.5, `instances-${instances}`, { instances, isNodeApart: true });
+      const withInstances = (instances) =>
+        atShare(own, 0.5, `instances-${instances}`, { instances, isNodeApart: true });
       const rows = { ...COSTS, "busiest instance, ms a message": busiest };
       const one = await withInstances(1);
       show("The same load with two instances", rows, { two: await withInstances(2), one });

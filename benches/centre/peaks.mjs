@@ -57,7 +57,12 @@ async function disturb({ instances, database }) {
   });
   // All desks are now at the first instance.
   const settled = await observe(() => sleep(30_000));
-  const kill = await observe(() => instances[0].process().stop("SIGKILL").then(() => sleep(RETURN_MS)));
+  const kill = await observe(() =>
+    instances[0]
+      .process()
+      .stop("SIGKILL")
+      .then(() => sleep(RETURN_MS)),
+  );
   await instances[0].start();
   return { atRest, rollout, settled, kill };
 }
@@ -92,7 +97,10 @@ export function peaks(builds, run) {
       const profile = without(shipped("outage"), "chat", "supervisors")
         .replace(/^call = .*/m, `call = ${perSecond}`)
         .replace(/^agents = .*/m, "agents = 200");
-      const perCall = (...names) => (run) => (cores(run, ...names) * 1_000) / perSecond;
+      const perCall =
+        (...names) =>
+        (run) =>
+          (cores(run, ...names) * 1_000) / perSecond;
       const rows = {
         "product and database, ms a call": perCall("product", "database"),
         "product, ms a call": perCall("product"),
