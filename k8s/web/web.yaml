@@ -66,6 +66,8 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {app.kubernetes.io/name: centralita-web}
+      # Its sockets move to the other instances within 40 s.
+      terminationGracePeriodSeconds: 60
       containers:
         - name: web
           args: [web]

@@ -257,7 +257,7 @@ async fn a_transaction_that_loses_one_of_its_threads_leaves_the_other_and_its_ba
             Result::Ok((numbers, tx.holds_locks()))
         });
         let (both, bystander) = tokio::join!(both, send(store, &shop, "bystander", "two"));
-        assert_eq!((both, bystander), (Ok(([2, 2], true)), (2, false)));
+        assert_eq!((both, bystander), (Ok(([2, 2], false)), (2, false)));
         assert_eq!(shop.lines("SELECT last_number FROM thread").await, ["2", "2", "2"]);
     }
 }

@@ -62,7 +62,7 @@ impl Parts {
 
     /// A hash of each part, to tell later whether it has changed.
     pub(crate) fn hashes(&self) -> Hashes {
-        Hashes { personal: hash(&web_base::http::json(&self.personal)), shared: self.shared.hash.clone() }
+        Hashes { personal: hash(web_base::http::json(&self.personal)), shared: self.shared.hash.clone() }
     }
 
     /// The time and the hash of the shared part, and the personal part if it is wanted.
