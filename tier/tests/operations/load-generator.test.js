@@ -73,7 +73,7 @@ authority = """${authority}"""`;
     assertWhole(result);
     const measures = "acknowledged flow_question lateness live_gap to_customer to_desk wait".split(" ");
     assert.deepEqual(Object.keys(result.report.stages[0].times).sort(), measures);
-    assert.equal(readFileSync(html, "utf8").match(/<svg/g).length, 5);
+    assert.equal(readFileSync(html, "utf8").match(/<svg/g).length, 6);
 
     const { call } = await administrator();
     const { rows } = await call("conversations/history");

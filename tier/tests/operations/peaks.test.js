@@ -85,10 +85,11 @@ describe("peaks", needsPostgres, () => {
     await until(() => heard.some(({ status }) => status === "here"));
     await settle(server.web);
     const { epoch } = heard.findLast(({ status }) => status === "here");
-    // Reading a signature now takes longer than a session lasts.
+    // The cache drops all signatures, and reading one then takes longer than a session lasts.
+    await firm.admin.call("me/signature", { html: "<p>Admin</p>" });
     await database.sql(
       "ALTER TABLE signature RENAME TO stored_signature",
-      `CREATE VIEW signature AS SELECT id AS staff, 'slow' || pg_sleep(13) AS html FROM staff WHERE name = 'Eva'`,
+      `CREATE VIEW signature AS SELECT id AS staff, ('slow' || pg_sleep(13)) COLLATE "C" AS html FROM staff WHERE name = 'Eva'`,
     );
     const since = heard.length;
     await eva.call("phones/save", { phone: "2001" });

@@ -363,6 +363,7 @@ pub static SCHEMA: Schema = Schema {
             "rule",
             "schedule",
             "session",
+            "signature",
             "sla_policy",
             "speech_setting",
             "staff",

@@ -7,13 +7,25 @@ const FAILURES_FREE: i64 = 5;
 const FIRST_PAUSE_MS: i64 = 15_000;
 const DOUBLINGS_MAX: i64 = 6;
 
-/// The time until the next attempt is allowed, if it is not yet.
-pub async fn wait(db: &Db, id: &str) -> Result<Option<Duration>> {
-    let sql = "SELECT failures, failed_at FROM guess WHERE id = $1 AND failures >= $2";
-    let row: Option<(i64, i64)> = db.one(sql, args![id, FAILURES_FREE]).await?;
+/// The wrong attempts since the last right one.
+pub struct Failures {
+    /// Whether there were any.
+    pub exist: bool,
+    /// The time until the next attempt is allowed, if it is not yet.
+    pub wait: Option<Duration>,
+}
+
+/// Reads those of a guesser.
+pub async fn failures(db: &Db, id: &str) -> Result<Failures> {
+    let row: Option<(i64, i64)> =
+        db.one("SELECT failures, failed_at FROM guess WHERE id = $1", args![id]).await?;
     let until = row
+        .filter(|(failures, _)| *failures >= FAILURES_FREE)
         .map_or(0, |(failures, at)| at + (FIRST_PAUSE_MS << (failures - FAILURES_FREE).min(DOUBLINGS_MAX)));
-    Ok(u64::try_from(until - db.now()).ok().map(Duration::from_millis))
+    Ok(Failures {
+        exist: row.is_some(),
+        wait: u64::try_from(until - db.now()).ok().map(Duration::from_millis),
+    })
 }
 
 /// Counts a wrong password; the right one resets the count.

@@ -4,7 +4,12 @@ use crate::{Db, Result, Tx, Write};
 
 /// A user's signature, as HTML; empty without one.
 pub async fn get(db: &Db, user: &str) -> Result<String> {
-    Ok(db.one("SELECT html FROM signature WHERE staff = $1", args![user]).await?.unwrap_or_default())
+    Ok(db
+        .cached()
+        .even_if_empty()
+        .one("SELECT html FROM signature WHERE staff = $1", args![user])
+        .await?
+        .unwrap_or_default())
 }
 
 /// Replaces a user's signature.

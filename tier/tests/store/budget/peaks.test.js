@@ -12,12 +12,11 @@ import { settle } from "../../harness/settle.js";
 import { countedServer } from "../../harness/store/statement-counter.js";
 import { pageData } from "../../released/clients.js";
 
-/** Each rate is measured for this long, after the same time of warming up. */
 const WARM_UP_MS = 3_000;
 const COUNTED_MS = 10_000;
 const AGENTS = 60;
-/** Those who sign in during that time, at the rate of a shift of 1,500 in five minutes. */
-const SHIFT = 50;
+/** Those who sign in during that time, at the rate of a shift of 2,000 in five minutes. */
+const SHIFT = 67;
 
 /** Chats have two messages. With `isLarge`, there are 180 touchpoints. */
 const profile = ({ arrivals = "", changes = "", talk = "1s", agents = AGENTS, supervisors = 0, isLarge }) => `
@@ -187,7 +186,7 @@ describe("the budget of a peak", needsPostgres, () => {
   it("holds for Live with 2,000 agents and 10,000 segments an hour", (test) =>
     during({ arrivals: "chat = 2.8", changes: "statuses = 5", supervisors: 1 }, async () => {
       await until(count("leg WHERE ended_at IS NOT NULL AND channel = 'chat'"));
-      const now = Date.now();
+      const [now, rowsBefore] = [Date.now(), site.counts.rows];
       await site.database.sql(
         `CREATE TEMPORARY TABLE agent AS SELECT resource.*, n
           FROM (SELECT * FROM resource WHERE kind = 'agent' AND deleted = 0 LIMIT 1) resource, generate_series(1, 2000) n;
@@ -199,8 +198,9 @@ describe("the budget of a peak", needsPostgres, () => {
         ALTER TABLE copy DROP COLUMN n; INSERT INTO leg SELECT * FROM copy`,
         "UPDATE generation SET number = number + 1 WHERE name = 'resource'",
       );
-      await sleep(WARM_UP_MS);
-      await assertCosts(test, { rows: 600 }, seconds);
+      // Live reads them all once.
+      await until(() => site.counts.rows > rowsBefore + 10_000 + 2_000);
+      await assertCosts(test, { rows: 600 }, seconds, () => sleep(2 * COUNTED_MS));
     }));
 
   it("holds for views by queue or owner, whatever other cases there are", async (test) => {

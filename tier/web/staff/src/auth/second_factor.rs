@@ -100,7 +100,7 @@ async fn begin_guess(store: &Store, user: &User) -> Result<Tx> {
     let tx = store.begin().await?;
     // Guesses take turns, so that many at once cannot pass the count.
     tx.exclusively(&guesses_of(user)).await?;
-    match login_attempts::wait(&tx, &guesses_of(user)).await? {
+    match login_attempts::failures(&tx, &guesses_of(user)).await?.wait {
         Some(wait) => Err(Problem::too_many("wrong codes", wait)),
         None => Ok(tx),
     }

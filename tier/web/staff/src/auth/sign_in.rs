@@ -100,15 +100,21 @@ async fn check_password(request: &Request, given: &Credentials) -> Result<User> 
     let target = users::password_stamp(store, &email).await?;
     // By address too, so that a stranger's guesses do not lock the user out.
     let guesser = encryption::hash(format!("{} {target}", request.client()));
-    if let Some(wait) = login_attempts::wait(store, &guesser).await? {
+    let failures = login_attempts::failures(store, &guesser).await?;
+    if let Some(wait) = failures.wait {
         return Err(Problem::too_many("wrong passwords", wait));
     }
     limiter.take(PER_USER, &guesser)?;
     limiter.take(PER_USER_ANYWHERE, &target)?;
     let verified = users::verify(store, &request.client(), &email, &given.password).await?;
+    if let Some(id) = verified.as_ref().filter(|_| !failures.exist)
+        && let Some(user) = users::find_enabled(store, id).await?
+    {
+        return Ok(user);
+    }
     let user = users::find(store, &email).await?;
 
-    // One commit in every case, so that its time does not show which addresses have a user.
+    // One commit for every failure, so that its time does not show which addresses have a user.
     let tx = store.begin().await?;
     login_attempts::count(&tx, &guesser, verified.is_some()).await?;
     let wrong =
