@@ -114,7 +114,7 @@ async fn the_end_of_a_session_leaves_nearly_all_others_cached() {
     let user = change!(shop, users::save(&user)).unwrap();
     let mut ids = Vec::new();
     for _ in 0..20 {
-        ids.push(encryption::hash(&change!(shop, sessions::begin(&user, "")).unwrap()));
+        ids.push(encryption::hash(change!(shop, sessions::begin(&user, "")).unwrap()));
     }
     let count_known = async || {
         let known = join_all(ids.iter().map(|id| sessions::user(&shop.store, id))).await;
