@@ -91,7 +91,7 @@ describe("peaks", needsPostgres, () => {
       "ALTER TABLE signature RENAME TO stored_signature",
       `CREATE VIEW signature AS SELECT id AS staff, ('slow' || pg_sleep(13)) COLLATE "C" AS html FROM staff WHERE name = 'Eva'`,
     );
-    const since = heard.length;
+    const [since, began] = [heard.length, Date.now()];
     await eva.call("phones/save", { phone: "2001" });
     await until(() => directories().at(-1).signature === "slow");
     await database.sql("DROP VIEW signature", "ALTER TABLE stored_signature RENAME TO signature");
@@ -100,8 +100,10 @@ describe("peaks", needsPostgres, () => {
       heard.findLastIndex(({ directory }) => directory),
     );
     assert.ok(meanwhile.filter(({ type }) => !type).length >= 3, "the page was pinged");
-    assert.equal(Number((await eva.call("AgentDesk/GetDesk")).epoch), epoch);
-    const offline = `SELECT COUNT(*) FROM presence WHERE agent = '${eva.agent}' AND online = 0 AND number > 1`;
+    // The cluster refuses a command of a session that has ended.
+    await eva.call("AgentDesk/SetPresence", { epoch, intent: { unavailable: { reason: "break" } } });
+    await settle(server.web);
+    const offline = `SELECT COUNT(*) FROM presence WHERE agent = '${eva.agent}' AND online = 0 AND began_at >= ${began}`;
     assert.equal(await database.sql(offline), "0");
   });
 
