@@ -11,7 +11,7 @@ use std::hash::BuildHasher;
 use std::pin::Pin;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak};
-use std::task::{Context, Poll};
+use std::task::{Context, Poll, ready};
 use std::time::Duration;
 use tokio::task::coop::cooperative;
 use tokio::time::{Instant, Sleep, sleep_until};
@@ -20,6 +20,8 @@ use tokio::time::{Instant, Sleep, sleep_until};
 const UNPROMPTED_MS: u64 = 30_000;
 /// How much longer that takes for a subscriber whose readings cost a query.
 const SELDOM: u32 = 10;
+/// After a gap, subscribers that are one of many get this much time each, and read in turn.
+const TURN: Duration = Duration::from_micros(500);
 
 /// The signal that others may have been lost.
 pub(crate) const GAP: &str = "*";
@@ -92,6 +94,8 @@ impl Subscribers {
 struct Topics {
     subscribers: HashMap<String, Subscribers>,
     last_subscription: u64,
+    /// The number of subscribers that are one of many.
+    many: u32,
     /// For each topic, the groups of topics that it belongs to. A group is a topic too.
     groups: HashMap<String, BTreeSet<String>>,
 }
@@ -184,7 +188,8 @@ impl Signals {
         let subscribers = topics.subscribers.entry(topic.clone()).or_default();
         subscribers.wakers.insert(id, Arc::clone(&waker));
         let counts = Arc::clone(&subscribers.counts);
-        let seen = counts.wakings.load(Ordering::SeqCst);
+        let [seen, seen_signals] =
+            [&counts.wakings, &counts.signals].map(|count| count.load(Ordering::SeqCst));
         drop(topics);
         let spread = std::hash::RandomState::new().hash_one(&topic) % UNPROMPTED_MS;
         let unprompted = Duration::from_millis(UNPROMPTED_MS + spread);
@@ -196,6 +201,9 @@ impl Signals {
             waker,
             counts,
             seen,
+            seen_signals,
+            is_one_of_many: false,
+            turn: None,
             pause: Duration::ZERO,
             unprompted,
             last: None,
@@ -215,6 +223,11 @@ pub struct Subscription {
     counts: Arc<Counts>,
     /// The count of wakings at the last return for a signal.
     seen: u64,
+    /// The count of signals at that time.
+    seen_signals: u64,
+    is_one_of_many: bool,
+    /// The time at which it makes up for a gap.
+    turn: Option<Instant>,
     pause: Duration,
     unprompted: Duration,
     last: Option<Instant>,
@@ -257,6 +270,16 @@ impl Subscription {
         self
     }
 
+    /// Waits for its turn after a gap. For the subscribers of sockets: every start or stop of an instance is a gap, and
+    /// thousands of readings at once would hold up all other work.
+    #[must_use]
+    pub fn one_of_many(mut self) -> Self {
+        if !std::mem::replace(&mut self.is_one_of_many, true) {
+            self.signals.topics().many += 1;
+        }
+        self
+    }
+
     /// Makes the next call of [`Self::changed`] return at once.
     pub fn again(&mut self) {
         self.last = None;
@@ -282,26 +305,49 @@ impl Subscription {
         signalled
     }
 
-    fn poll_changed(&mut self, context: &mut Context<'_>, due: Instant) -> Poll<bool> {
+    fn poll_changed(&mut self, context: &mut Context<'_>, unprompted_at: Instant) -> Poll<bool> {
         self.waker.register(context.waker());
-        let wakings = self.counts.wakings.load(Ordering::SeqCst);
-        if std::mem::replace(&mut self.seen, wakings) != wakings {
-            return Poll::Ready(true);
+        let (wakings, signals) = (self.counts.wakings.load(Ordering::SeqCst), self.count());
+        let is_woken = wakings != self.seen;
+        if !is_woken {
+            ready!(self.poll_timer(context, unprompted_at));
+        } else if self.is_one_of_many && signals == self.seen_signals {
+            let turn = self.turn_after_gap();
+            ready!(self.poll_timer(context, turn.min(unprompted_at)));
         }
+        if is_woken {
+            (self.seen, self.seen_signals, self.turn) = (wakings, signals, None);
+        }
+        Poll::Ready(is_woken)
+    }
+
+    /// Further gaps before that time share the reading.
+    fn turn_after_gap(&mut self) -> Instant {
+        *self.turn.get_or_insert_with(|| {
+            let round = TURN * self.signals.topics().many;
+            Instant::now() + round * (self.id % 1_000) as u32 / 1_000
+        })
+    }
+
+    fn poll_timer(&mut self, context: &mut Context<'_>, due: Instant) -> Poll<()> {
         let timer = self.timer.get_or_insert_with(|| Box::pin(sleep_until(due)));
-        while timer.as_mut().poll(context).is_ready() {
+        if timer.deadline() > due {
+            timer.as_mut().reset(due);
+        }
+        loop {
+            ready!(timer.as_mut().poll(context));
             if timer.deadline() >= due {
-                return Poll::Ready(false);
+                return Poll::Ready(());
             }
             timer.as_mut().reset(due);
         }
-        Poll::Pending
     }
 }
 
 impl Drop for Subscription {
     fn drop(&mut self) {
         let mut topics = self.signals.topics();
+        topics.many -= u32::from(self.is_one_of_many);
         let Some(subscribers) = topics.subscribers.get_mut(&self.topic) else { return };
         subscribers.wakers.remove(&self.id);
         if !subscribers.wakers.is_empty() {
@@ -314,6 +360,54 @@ impl Drop for Subscription {
             if groups.is_empty() {
                 topics.groups.remove(member);
             }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use futures::future::join_all;
+
+    /// The times at which subscribers of as many topics return, if they have just read and `wake` is called.
+    async fn readings(count: usize, is_one_of_many: bool, wake: impl Fn(&Signals)) -> Vec<Duration> {
+        let (signals, began) = (Signals::default(), Instant::now());
+        let mut all = Vec::new();
+        for topic in 0..count {
+            let one = signals.subscribe(topic.to_string());
+            let mut one = if is_one_of_many { one.one_of_many() } else { one };
+            one.changed().await;
+            all.push(one);
+        }
+        let read = join_all(all.iter_mut().map(async |one| {
+            assert!(one.changed().await && !one.has_pending_signal());
+            began.elapsed()
+        }));
+        let (times, ()) = tokio::join!(read, async {
+            tokio::task::yield_now().await;
+            wake(&signals);
+        });
+        drop(all);
+        assert_eq!(signals.topics().many, 0);
+        times
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn many_subscribers_read_in_turn_after_a_gap_and_at_once_after_a_signal() {
+        let gap: fn(&Signals) = Signals::wake_all;
+        let gap_and_signals: fn(&Signals) = |signals| {
+            signals.wake_all();
+            (0..10_000).for_each(|topic| signals.wake(&topic.to_string()));
+        };
+        for (count, is_one_of_many, wake, in_first_second, last_s) in [
+            (10, true, gap, 10, 0),
+            (10_000, true, gap, 2_000, 4),
+            (10_000, false, gap, 10_000, 0),
+            (10_000, true, gap_and_signals, 10_000, 0),
+        ] {
+            let times = readings(count, is_one_of_many, wake).await;
+            let early = times.iter().filter(|time| time.as_secs() == 0).count();
+            assert_eq!((early, times.iter().max().unwrap().as_secs()), (in_first_second, last_s), "{count}");
         }
     }
 }

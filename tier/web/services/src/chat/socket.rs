@@ -93,11 +93,11 @@ async fn serve(
     };
     let Hello { ticket, thread, after } = hello.read()?;
     let valid_token = || read_token(tier, key, &ticket);
-    let mut settings = store.subscribe(Topic::Directory(domain));
+    let mut settings = store.subscribe(Topic::Directory(domain)).one_of_many();
     let mut settings_changes = store.settings_changes();
     let ticket = valid_token().await?;
     let mut shown = Shown { thread, after, change: 0, is_open: false, since: tier.store.now() };
-    let mut changes = store.subscribe(Topic::Thread(&ticket.handle));
+    let mut changes = store.subscribe(Topic::Thread(&ticket.handle)).one_of_many();
     loop {
         tokio::select! {
             socket_event = socket.receive() => match (socket_event?, &mut *visit) {

@@ -23,7 +23,7 @@ impl VisitorPresence {
         let visit = Self {
             store: store.with_cached_rows(),
             thread: thread.clone(),
-            doubts: store.subscribe(OnlineSignal::Gone(thread)),
+            doubts: store.subscribe(OnlineSignal::Gone(thread)).one_of_many(),
             agent_types: store.subscribe_direct(Topic::AgentTypes(thread)),
             repeat_at: Instant::now() + REPEATED_EVERY,
             typing: Throttle::default(),

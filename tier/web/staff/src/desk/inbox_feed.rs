@@ -50,7 +50,7 @@ pub(crate) struct InboxFeed {
 
 fn subscribe(caller: &Caller, queues: &[String]) -> StaggeredSignal {
     let inboxes = queues.iter().map(String::as_str).chain([caller.agent()]);
-    StaggeredSignal::new(caller.store().subscribe_to_any(inboxes.map(Topic::Inbox)), PACE)
+    StaggeredSignal::new(caller.store().subscribe_to_any(inboxes.map(Topic::Inbox)).one_of_many(), PACE)
 }
 
 impl InboxFeed {

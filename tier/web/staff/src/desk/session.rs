@@ -92,7 +92,8 @@ impl Desk {
         };
         desk_locks::claim(caller.store(), &claim.agent, &claim.window, &claim.socket, force).await?;
         // If this signal is lost, the cluster still ends the session when another window opens one.
-        let mut rivals = Box::new(caller.store().subscribe(Topic::Desk(&claim.agent)).seldom_unprompted());
+        let mut rivals =
+            Box::new(caller.store().subscribe(Topic::Desk(&claim.agent)).one_of_many().seldom_unprompted());
         rivals.changed().await;
         match claim.holder().await? {
             Holder::Socket => {

@@ -94,7 +94,7 @@ impl Watch {
             after,
             change,
             since: store.now(),
-            changes: store.subscribe(Topic::Thread(&thread)),
+            changes: store.subscribe(Topic::Thread(&thread)).one_of_many(),
             is_read: false,
             customer_types: store.subscribe_direct(Topic::CustomerTypes(&thread)),
             open_thread: None,

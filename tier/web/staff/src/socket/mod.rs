@@ -24,7 +24,7 @@ use serde_json::value::to_raw_value;
 use std::time::Duration;
 use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
-use tokio::time::{Instant, sleep_until, timeout_at};
+use tokio::time::{Instant, sleep, sleep_until, timeout_at};
 use tracing::{Instrument, Span};
 use web_base::Caller;
 use web_base::http::Request;
@@ -124,16 +124,18 @@ struct Window {
 impl Window {
     async fn run(&mut self, page: &mut Page) -> Result {
         let store = self.caller.store();
-        let mut user = store.subscribe(Topic::User(&self.caller.user.id));
-        let mut work = store.subscribe(Topic::Work(self.caller.agent())).at_most_every(WORK_PAUSE);
-        let mut queues = store.subscribe(Topic::Agent(self.caller.agent()));
-        let mut guests = store.subscribe(Topic::Conference(&self.caller.user.id)).seldom_unprompted();
-        let mut mentions = store.subscribe(Topic::Mentions(&self.caller.user.id)).seldom_unprompted();
+        let follow = |topic: Topic| store.subscribe(topic).one_of_many();
+        let mut user = follow(Topic::User(&self.caller.user.id));
+        let mut work = follow(Topic::Work(self.caller.agent())).at_most_every(WORK_PAUSE);
+        let mut queues = follow(Topic::Agent(self.caller.agent()));
+        let mut guests = follow(Topic::Conference(&self.caller.user.id)).seldom_unprompted();
+        let mut mentions = follow(Topic::Mentions(&self.caller.user.id)).seldom_unprompted();
         let turn = page.during(async { OPENING.acquire().await.map_err(Problem::unavailable) }).await?;
-        let mut opening = Some((turn, Instant::now() + OPENING_MAX));
+        // A task holds the turn, so that it can also end in the middle of a step.
+        let mut opening = JoinSet::new();
+        opening.spawn(sleep(OPENING_MAX).map(|()| drop(turn)));
         page.during(self.show_directory(true).boxed()).await?;
         loop {
-            opening = opening.filter(|(_, until)| Instant::now() < *until);
             page.beats = self.desk.beats().cloned();
             for (message, span) in std::mem::take(&mut self.unsent) {
                 page.socket.send(message).instrument(span).boxed().await?;
@@ -184,8 +186,8 @@ impl Window {
                 signalled = self.directory.changed(windows(), &self.caller.tier.load) => {
                     if signalled { self.show_directory(true).boxed() } else { continue }
                 }
-                () = std::future::ready(()), if opening.is_some() => {
-                    opening = None;
+                () = std::future::ready(()), if !opening.is_empty() => {
+                    opening = JoinSet::new();
                     continue;
                 }
             };

@@ -14,7 +14,9 @@ pub(crate) struct PhoneFeed {
 
 impl PhoneFeed {
     pub(crate) fn start(&mut self, caller: &Caller) {
-        self.signals.get_or_insert_with(|| Box::new(caller.store().subscribe(Topic::Phone(&caller.user.id))));
+        self.signals.get_or_insert_with(|| {
+            Box::new(caller.store().subscribe(Topic::Phone(&caller.user.id)).one_of_many())
+        });
     }
 
     /// An idle phone reads the store only after a signal. Safe to cancel.
