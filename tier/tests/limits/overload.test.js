@@ -90,6 +90,28 @@ describe("too many new conversations", needsPostgres, () => {
     assert.deepEqual([await send(app, ended), await write(newcomer)], ["taken", "taken"]);
   });
 
+  it("none starts behind a backlog of starts, and the jobs of open conversations go first", async () => {
+    const app = await (await company(account)).app();
+    const open = await app.begin("Ana", "Hello");
+    await until(async () => (await count("job WHERE lane = 'cluster'")) === 0);
+    await database.sql(
+      `CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+        NEW.due_at = NEW.due_at + 7200000;
+        RETURN CASE WHEN TG_OP = 'INSERT' THEN NEW END;
+      END $$`,
+      "CREATE TRIGGER held BEFORE INSERT OR UPDATE ON job FOR EACH ROW WHEN (NEW.lane = 'cluster') EXECUTE FUNCTION hold()",
+    );
+    for (let round = 0; round < 5; round++)
+      await Promise.all(Array.from({ length: 30 }, () => app.begin(randomUUID(), "Hello")));
+    await app.call("Close", { thread: open });
+    assert.equal(await database.sql("SELECT kind FROM job WHERE lane = 'cluster' ORDER BY due_at LIMIT 1"), "leave");
+
+    await database.sql("DROP TRIGGER held ON job", "UPDATE job SET due_at = 0, created_at = created_at - 5000");
+    await until(async () => (await begin(app)) === REFUSED);
+    await until(async () => (await begin(app)) === "taken");
+    await until(async () => (await count("conversation WHERE stage = 'starting'")) === 0);
+  });
+
   it("a follower says so when it is far behind", async () => {
     const firm = await company(account);
     const app = await firm.app();

@@ -216,7 +216,13 @@ pub(crate) async fn push(tx: &mut Tx, conversation: &Conversation, task: Task) -
         rerouting::mark_conversation(tx, &conversation.id).await?;
     }
     let place = place(tx, conversation, &task).await?;
-    jobs::push(tx, &place, &task, None).await
+    // Calls and conversations under way do not wait behind a backlog of new ones.
+    let can_wait = task.lane() != Lane::Cluster || matches!(task, Task::Start(_)) && !conversation.is_call;
+    if can_wait {
+        jobs::push(tx, &place, &task, None).await
+    } else {
+        jobs::push_urgent(tx, &place, &task).await
+    }
 }
 
 /// Queues such a task for a later time.

@@ -1,13 +1,15 @@
 //! Admission control for new conversations. Under overload the tier refuses those, and keeps serving the open ones.
 //!
 //! Starting a conversation costs many times as much as a message. None starts while the instance is
-//! [overloaded](load), or while the domain's follower is behind. Of those that need locks only a few run at once, so that they take
-//! neither all of the store's connections nor all of its writer's time.
+//! [overloaded](load), or while the domain's follower or starts are behind. Of those that need locks only a few run at
+//! once, so that they take neither all of the store's connections nor all of its writer's time.
 
 pub mod drain;
+mod late_starts;
 pub mod load;
 
 use crate::{Problem, Result, Tier};
+use late_starts::LateStarts;
 use messages::accounts::follower_lag::{self, Lag};
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use std::collections::HashMap;
@@ -76,6 +78,7 @@ pub struct Admission {
     locking: Gate,
     /// By domain.
     followers: Mutex<HashMap<String, FollowerState>>,
+    late_starts: LateStarts,
 }
 
 #[derive(Clone, Copy)]
@@ -88,7 +91,12 @@ struct FollowerState {
 
 impl Default for Admission {
     fn default() -> Self {
-        Self { starting: Gate::new(STARTING), locking: Gate::new(LOCKING), followers: Mutex::default() }
+        Self {
+            starting: Gate::new(STARTING),
+            locking: Gate::new(LOCKING),
+            followers: Mutex::default(),
+            late_starts: LateStarts::default(),
+        }
     }
 }
 
@@ -108,6 +116,11 @@ async fn follower_state(tier: &Tier, domain: &str) -> Result<FollowerState> {
 /// The age of the events that a domain's follower has last stored, as of a moment ago.
 pub async fn follower_lag(tier: &Tier, domain: &str) -> Result<Duration> {
     Ok(follower_state(tier, domain).await?.lag)
+}
+
+/// Notes how long a conversation has waited for the start that the cluster has just taken.
+pub fn note_start(tier: &Tier, domain: &str, waited_ms: i64) {
+    tier.admission.late_starts.note(domain, waited_ms);
 }
 
 /// Whether new callers are turned away. Unlike a chat, a caller does not try again by itself, so this comes last.
@@ -136,7 +149,10 @@ pub async fn admit<'a>(tier: &'a Tier, config: &'a TouchpointConfig, is_open: bo
     if is_open {
         return Ok(Admitted { starting: None });
     }
-    if tier.load.refuses_new_conversations() || follower_state(tier, &config.domain).await?.is_behind {
+    if tier.load.refuses_new_conversations()
+        || tier.admission.late_starts.has_backlog(&config.domain)
+        || follower_state(tier, &config.domain).await?.is_behind
+    {
         return Err(Problem::overloaded());
     }
     let permit = tier.admission.starting.permit(&config.account).await?;

@@ -97,6 +97,7 @@ async fn send_request(tier: &Tier, store: &Store, job: &mut Job) -> Attempt {
             };
             match cluster.command(&conversation.domain, method, request).instrument(span).await {
                 Ok(()) if matches!(job.task, Task::Start(_)) => {
+                    admission::note_start(tier, &conversation.domain, tier.store.now() - job.created_at);
                     return await_arrival(tier, job, conversation).await;
                 }
                 Ok(()) => None,
