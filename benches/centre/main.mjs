@@ -30,6 +30,8 @@ Measures of this build:
   overload   The rate that it serves at twice its limit's load, and the limit.
   desks      The cost with ten times the agents and with the usual number, at half its limit.
   instances  The cost with one, two and three instances beside the node, at half its limit.
+  huge-limit The limit with the profile huge-centre. Give it --seconds for twice a conversation.
+  hour       An hour of that profile at --speed, with the trend of the memory.
 
 Flags:
   --binary FILE         This build's centralita. The default is in target/release.

@@ -1,11 +1,13 @@
 // The measures. Each is a ratio: between the two builds, or between two runs of this one.
 
+import { shipped } from "./load.mjs";
 import { peaks } from "./peaks.mjs";
 import { figure, show } from "./table.mjs";
 
 const DELAY_MS = 2;
 const LIGHT_MESSAGES_PER_S = 20;
 const DESKS_FACTOR = 10;
+const HOUR_S = 3_600;
 /** A search that has ended by itself has a broken stage within this factor of its limit. */
 const PRECISION = 1.101;
 
@@ -30,6 +32,14 @@ const COSTS = {
   "statements a message": (run) => perMessage(run, "statements"),
   "transactions a message": (run) => perMessage(run, "transactions"),
   "log a message, kB": (run) => perMessage(run, "logBytes") / 1000,
+};
+const memory = ({ stage }) => stage.usage.product.memory;
+const ENDURANCE = {
+  ...COSTS,
+  "acknowledged messages": ({ delivery }) => delivery.acknowledged,
+  "least memory of the product, MiB": (run) => memory(run).min_mib,
+  "greatest memory of the product, MiB": (run) => memory(run).max_mib,
+  "its trend, MiB an hour": (run) => memory(run).mib_per_hour,
 };
 
 /** A function that runs once for each build. */
@@ -91,6 +101,14 @@ export function measures({ builds, threshold, agents }, run) {
       const one = await withInstances(1);
       show("The same load with two instances", rows, { two: await withInstances(2), one });
       show("The same load with three instances", rows, { three: await withInstances(3), one });
+    },
+    async "huge-limit"() {
+      const found = await search(own, "huge-limit", { profile: shipped("huge-centre"), speed: own.speed });
+      show(`The limit of the huge centre at ${threshold}`, COSTS, { found });
+    },
+    async hour() {
+      const hour = await run(own, "hour", { profile: shipped("huge-centre"), speed: own.speed, seconds: HOUR_S });
+      show("An hour of the huge centre", ENDURANCE, { hour });
     },
     ...peaks(builds, run),
   };

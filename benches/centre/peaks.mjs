@@ -5,8 +5,8 @@ import { shipped } from "./load.mjs";
 import { show } from "./table.mjs";
 
 const MINUTE_S = 60;
-/** For desks that have lost their instance, and for the events of those that have lost their session. */
-const RETURN_MS = 75_000;
+/** A killed instance is away for this long. Webhooks need its own address, and are given up after a minute. */
+const RETURN_MS = 50_000;
 const ROLLOUT_S = 420;
 
 const without = (profile, ...keys) => profile.replace(new RegExp(`^(${keys.join("|")}) = .*\n`, "gm"), "");
