@@ -29,7 +29,7 @@ Measures of this build:
              the delay, and takes processor time itself. The title gives the delay that it achieved.
   overload   The rate that it serves at twice its limit's load, and the limit.
   desks      The cost with ten times the agents and with the usual number, at half its limit.
-  instances  The cost with one, two and three instances beside the node, at half its limit.
+  instances  The cost with one, two and three instances beside the node, at 200 messages per second.
   huge-limit The limit with the profile huge-centre. Give it --seconds for twice a conversation.
   hour       An hour of that profile at --speed, with the trend of the memory.
 

@@ -6,6 +6,8 @@ import { figure, show } from "./table.mjs";
 
 const DELAY_MS = 2;
 const LIGHT_MESSAGES_PER_S = 20;
+/** Three instances must fit on the processors that carry the limit with one. */
+const SHARED_MESSAGES_PER_S = 200;
 const DESKS_FACTOR = 10;
 const HOUR_S = 3_600;
 /** A search that has ended by itself has a broken stage within this factor of its limit. */
@@ -96,7 +98,7 @@ export function measures({ builds, threshold, agents }, run) {
     },
     async instances() {
       const withInstances = (instances) =>
-        atShare(own, 0.5, `instances-${instances}`, { instances, isNodeApart: true });
+        run(own, `instances-${instances}`, { instances, isNodeApart: true, messagesPerS: SHARED_MESSAGES_PER_S });
       const rows = { ...COSTS, "busiest instance, ms a message": busiest };
       const one = await withInstances(1);
       show("The same load with two instances", rows, { two: await withInstances(2), one });
