@@ -25,6 +25,8 @@ const TURN: Duration = Duration::from_micros(500);
 
 /// The signal that others may have been lost.
 pub(crate) const GAP: &str = "*";
+/// The last signal of an instance that stops in order. Its own subscribers hear it once the database has passed it on.
+pub(crate) const LEAVING: &str = "leaving";
 
 /// An event after which the database may differ from what an instance has in memory. Each includes those before it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -270,8 +272,8 @@ impl Subscription {
         self
     }
 
-    /// Waits for its turn after a gap. For the subscribers of sockets: every start or stop of an instance is a gap, and
-    /// thousands of readings at once would hold up all other work.
+    /// Waits for its turn after a gap. For the subscribers of sockets: thousands of readings at once would hold up all
+    /// other work.
     #[must_use]
     pub fn one_of_many(mut self) -> Self {
         if !std::mem::replace(&mut self.is_one_of_many, true) {

@@ -116,7 +116,9 @@ impl Web {
             self.tier.tasks.wait().await;
             messages::lists::index_queue::hand_over(&self.tier.store).await?;
             messages::touchpoints::health::save_successes(&self.tier.store).await?;
-            knowledge::insights::save_all(Arc::clone(&self.tier)).await
+            knowledge::insights::save_all(Arc::clone(&self.tier)).await?;
+            self.tier.store.leave().await;
+            Result::<()>::Ok(())
         };
         let _ = tokio::time::timeout(STOP_MAX, finish).await;
     }

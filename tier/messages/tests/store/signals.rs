@@ -66,6 +66,20 @@ async fn another_instance_continues_a_thread_from_the_published_state() {
 }
 
 #[tokio::test]
+async fn an_instance_that_starts_and_leaves_wakes_only_the_readers_of_its_signals() {
+    let Some(shop) = Shop::on_postgres().await else { return };
+    let _other = second_instance(&shop).await;
+    let bystander = shop.store.subscribe(Topic::Thread("bystander"));
+    let mut reader = shop.store.subscribe_direct(Topic::Thread("greeting"));
+    let new = shop.open_at(&shop.location).await.unwrap();
+    new.signal(Topic::Thread("greeting"));
+    timeout(PATIENCE, new.leave()).await.unwrap();
+    drop(new);
+    timeout(PATIENCE, reader.next()).await.expect("its first signal arrives");
+    assert!(!bystander.has_pending_signal());
+}
+
+#[tokio::test]
 async fn a_published_state_is_encrypted() {
     let Some(shop) = Shop::on_postgres().await else { return };
     let _other = second_instance(&shop).await;

@@ -147,15 +147,16 @@ impl Schema {
         citus::distribute(database, self.distributed, report).await
     }
 
-    /// Brings a database up to date. A newer one will do if its migrations allow this release.
-    pub(crate) async fn migrate_for_serving(&self, database: &dyn Database) -> Result {
+    /// Brings a database up to date. A newer one will do if its migrations allow this release. True if it has
+    /// migrated one that was in use.
+    pub(crate) async fn migrate_for_serving(&self, database: &dyn Database) -> Result<bool> {
         let version = self.raise(database, self.latest()).await?;
         let sql =
             "SELECT MAX(COALESCE(oldest, number)) FROM migration LEFT JOIN migration_reader USING (number)";
         if number(database, sql).await? > self.latest() {
             return Err(self.too_new(version));
         }
-        Ok(())
+        Ok((1..self.latest()).contains(&version))
     }
 
     /// Returns the version that it found.

@@ -9,7 +9,7 @@ use crate::keys::Keys;
 use crate::master_key::{self, CHECK};
 use crate::online_status::OnlineRegistry;
 use crate::schema::{Schema, indexes};
-use crate::signals::{DirectSignals, Signals, Subscription, Topic};
+use crate::signals::{DirectSignals, GAP, LEAVING, Signals, Subscription, Topic};
 use crate::sql::history::{History, Watcher};
 use crate::sql::last_commits;
 use crate::sql::{Database, Dialect, Purpose, Statement, Value, citus};
@@ -93,7 +93,7 @@ impl Store {
         let Connections { location, database, maintained, recovery } = connections;
         let [database, maintained] =
             [database, maintained].map(|database| citus::in_commit_order(database, schema.distributed));
-        schema.migrate_for_serving(maintained.as_ref()).await?;
+        let has_migrated = schema.migrate_for_serving(maintained.as_ref()).await?;
         copy::refuse_if_moved(database.as_ref(), location).await?;
         let is_new = database.query("SELECT id FROM key_check", args![]).await?.is_empty();
         let db = Db::new(
@@ -135,6 +135,10 @@ impl Store {
         for backfill in schema.backfills() {
             backfill.run(&maintaining, &for_backfills).await?;
         }
+        // A migration sends no signals to the instances of the former release.
+        if has_migrated {
+            database.announce(vec![GAP.to_owned()]);
+        }
         let (shared, chunk_turns) = (share(database), Arc::new(Semaphore::new(1)));
         let tickets = Arc::new(tickets);
         Ok(Self {
@@ -166,7 +170,17 @@ impl Store {
         indexes::build_missing(self.schema.indexes, self.shared.database.as_ref(), &self.location).await
     }
 
-    /// Whether other instances have the store open.
+    /// Tells the other instances that they have had all signals of this one, so that they need not read everything again
+    /// when it falls silent. Call it after the last write, and with a time limit.
+    pub async fn leave(&self) {
+        if self.has_other_instances() {
+            let mut passed_on = self.shared.signals.subscribe_direct(LEAVING.to_owned());
+            self.shared.database.announce(vec![LEAVING.to_owned()]);
+            passed_on.next().await;
+        }
+    }
+
+    /// Whether other instances have the store open. A new instance assumes so.
     #[must_use]
     pub fn has_other_instances(&self) -> bool {
         self.shared.database.has_listeners()

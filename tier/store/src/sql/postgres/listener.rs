@@ -1,18 +1,19 @@
 //! The connection that sends and receives signals between instances. It is never idle for long, so it notices a lost
 //! server, and then looks for the next one.
 //!
-//! An instance that has heard from no other sends only its heartbeat. When another appears, it reports a gap.
-//! Notifications have consecutive numbers, so the next heartbeat reveals a lost one.
+//! An instance that has been alone for a while sends only its heartbeat. When another appears, it reports a gap.
+//! Notifications have consecutive numbers, so the next heartbeat reveals a lost one. An instance that starts or stops in
+//! order causes no gap at the others.
 
 use super::SERVING;
 use super::connect::{Listener, Session};
 use super::instances::{Arrival, Instances};
-use super::notification::{self, Joiner, Notification};
+use super::notification::{self, Joiner};
 use super::pool::Pool;
 use super::shared_state::{Generation, SharedState};
 use super::transaction::Pipeline;
 use crate::Result;
-use crate::signals::{Doubt, GAP, Signals};
+use crate::signals::{Doubt, GAP, LEAVING, Signals};
 use crate::sql::history::Watcher;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -51,7 +52,7 @@ pub(super) struct Announcer {
 
 impl Announcer {
     pub(super) fn has_listeners(&self) -> bool {
-        self.shared.instances().has_others()
+        self.shared.instances().may_have_listeners(Instant::now())
     }
 
     pub(super) fn send(&self, signals: &[String]) {
@@ -130,24 +131,22 @@ impl SignalListener {
         let (replies, joiner) = (self.sender.clone(), Mutex::new(Joiner::default()));
         Arc::new(move |payload| {
             if payload.starts_with(&own) {
+                if payload.split(' ').any(|signal| signal == LEAVING) {
+                    signals.wake(LEAVING);
+                }
                 return shared.instances().hear_own();
             }
             let whole = joiner.lock().unwrap_or_else(PoisonError::into_inner).add(payload);
-            let Some(Notification { sender, number, text }) = whole else { return };
-            let arrival = shared.instances().hear(sender, number, Instant::now());
-            // A reply makes this instance known to the other one at once.
-            let reply = match arrival {
-                Arrival::FirstInstance => Some(GAP),
-                Arrival::FurtherInstance => Some(""),
-                Arrival::InOrder | Arrival::AfterGap => None,
-            };
+            let Some(notification) = whole else { return };
+            let Arrival { is_after_gap, reply } = shared.instances().hear(&notification, Instant::now());
             if let Some((reply, replies)) = reply.zip(replies.upgrade()) {
                 queue(&shared, &replies, reply.to_owned());
             }
-            if arrival != Arrival::InOrder {
+            if is_after_gap {
                 signals.wake_all();
             }
-            text.split(' ').for_each(|signal| signals.receive(signal));
+            let others = notification.text.split(' ').filter(|signal| *signal != LEAVING);
+            others.for_each(|signal| signals.receive(signal));
         })
     }
 
@@ -210,11 +209,13 @@ impl SignalListener {
         let sql = "SELECT pg_notify('centralita', payload) FROM unnest($1::text[]) payload";
         let notify = state.run(generation, session, client.prepare(sql)).await?;
         let notifier = Notifier { generation, session, notify };
+        // The signals of a new instance have all waited for this connection.
+        let has_lost_none = state.is_checked(generation) && !self.shared.instances().has_sent_any();
         if !state.is_checked(generation) {
             self.admit(pool, &notifier).await?;
         }
         self.signals.wake_all();
-        let mut texts = vec![GAP.to_owned()];
+        let mut texts = if has_lost_none { Vec::new() } else { vec![GAP.to_owned()] };
         loop {
             if self.shared.has_dropped_signals.swap(false, Ordering::Relaxed) {
                 texts.push(GAP.to_owned());
