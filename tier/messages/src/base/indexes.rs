@@ -19,5 +19,6 @@ pub(super) const ALL: &[Index] = &[
     of_cases("support_case_finished_by_owner", "(owner, state_since) WHERE state IN ('solved', 'closed')"),
     of_cases("support_case_finished_by_queue", "(queue, state_since) WHERE state IN ('solved', 'closed')"),
     of_cases("support_case_removed", "(domain, removed_at) WHERE removal <> ''"),
+    of_cases("support_case_removed_by_owner", "(owner, removal) WHERE removal <> ''"),
     of_cases("support_case_removed_by_queue", "(queue, removal) WHERE removal <> ''"),
 ];

@@ -63,7 +63,7 @@ export async function growingCentre() {
       state: `CASE WHEN ${isUnsolved} THEN 'open' ELSE 'solved' END`,
       is_waiting: `CASE WHEN ${isUnsolved} THEN 1 ELSE 0 END`,
       removal: `CASE WHEN ${isSpam} THEN 'spam' ELSE '' END`,
-      removed_at: `CASE WHEN ${isSpam} THEN ${now} END`,
+      removed_at: `CASE WHEN ${isSpam} THEN ${now} - n END`,
       queue: "'queue_1_x' || n % 301",
       owner: "'agent_1_x' || n % 4999",
       state_since: `${now} - n * 1000`,
@@ -92,6 +92,7 @@ export async function growingCentre() {
   const list = (user, filter) => () => user.call("cases", { filter, order: "priority" });
   const requests = {
     "her counts": () => ana.call("cases/count", { filters: COUNTED }),
+    "her count of spam": () => ana.call("cases/count", { filters: [{ removal: "spam" }] }),
     "her unsolved cases": list(ana, {}),
     "her solved cases": list(ana, { states: ["solved"] }),
     "all her cases": list(ana, { states: STATES }),

@@ -212,7 +212,8 @@ describe("the budget of a peak", needsPostgres, () => {
         costs[name] = [...(costs[name] ?? []), await buffersOf(request)];
     }
     test.diagnostic(JSON.stringify(costs));
+    // Two empty index scans take four buffers, once the indexes have a second level.
     for (const [name, [few, many]] of Object.entries(costs))
-      assert.ok(few > 0 && many <= 1.5 * few, `${name}: ${few} buffers, and then ${many}`);
+      assert.ok(few > 0 && many <= Math.max(1.5 * few, 4), `${name}: ${few} buffers, and then ${many}`);
   });
 });
