@@ -63,6 +63,8 @@ pub(super) struct Desk {
     agent: Arc<Agent>,
     login: Login,
     changes: mpsc::Receiver<Change>,
+    /// Whether the window has its desk. As in the pages, the agent can change nothing without it.
+    is_here: bool,
     is_on_break: bool,
     /// Whether the agent is to sign out once her desk is empty.
     is_leaving: bool,
@@ -111,6 +113,7 @@ impl Desk {
             agent: Arc::new(agent),
             login: person.login,
             changes,
+            is_here: false,
             is_on_break: false,
             is_leaving: false,
             signing_in_since: None,
@@ -161,6 +164,7 @@ impl Desk {
 
     /// Returns without an error if the window closes its socket by itself.
     async fn listen(&mut self) -> Result<(), Fault> {
+        self.is_here = false;
         let mut socket = Socket::open(&self.agent.caller(), "/api/socket?directory=parts").await?;
         socket.send(&Order::Awake);
         socket.send(&Order::Desk { window: "generator", force: true });
@@ -173,7 +177,7 @@ impl Desk {
                 biased;
                 Some(conversation) = self.typing.recv() => socket.send(&Order::Typing { conversation: &conversation }),
                 news = socket.next() => self.hear(news?, &mut socket)?,
-                Some(change) = self.changes.recv() => match change {
+                Some(change) = self.changes.recv(), if self.is_here => match change {
                     Change::TakeBreak => self.change_status(true),
                     Change::EndBreak => self.change_status(false),
                     Change::SignIn => self.end_shift().await,
@@ -223,12 +227,15 @@ impl Desk {
         if news.kind == Kind::Directory {
             self.follow_directory(&news.directory);
         }
+        if news.kind == Kind::Desk {
+            self.is_here = news.status == "here";
+        }
         match news.kind {
             Kind::Ping => {
                 socket.send(&Order::Awake);
                 self.redial_pause = REDIAL_MIN;
             }
-            Kind::Desk if news.status == "here" => self.follow_desk(news, socket),
+            Kind::Desk if self.is_here => self.follow_desk(news, socket),
             Kind::Desk if news.status != "connecting" => return Err(Fault::unreached("a desk", news.status)),
             Kind::Thread => {
                 if let Some(seen) = self.follow_thread(&news) {
