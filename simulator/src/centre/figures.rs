@@ -243,11 +243,17 @@ impl Report {
         self.limit().or(self.stages.last())
     }
 
+    /// What the messages that have not arrived are called. An interrupted run has not waited for them.
+    pub(super) fn word_for_missing(&self) -> &'static str {
+        if self.is_interrupted { "not waited for" } else { "missing" }
+    }
+
     /// The reasons for which the run has failed. A search is meant to break some stages.
     #[must_use]
     pub fn faults(&self) -> Vec<String> {
         let Delivery { missing, repeated, out_of_order, .. } = self.delivery;
-        let counts = [(missing, "missing"), (repeated, "repeated"), (out_of_order, "out of order")];
+        let counts =
+            [(missing, self.word_for_missing()), (repeated, "repeated"), (out_of_order, "out of order")];
         let faulty = counts.into_iter().filter(|(count, _)| *count > 0);
         let mut faults: Vec<String> =
             faulty.map(|(count, what)| format!("messages {what}: {count}")).collect();
@@ -324,5 +330,7 @@ mod tests {
         assert_eq!((report.limit().map(|stage| stage.speed), report.faults()), (Some(1.5), vec![]));
         report.delivery.missing = 2;
         assert_eq!(report.faults(), ["messages missing: 2"]);
+        report.is_interrupted = true;
+        assert_eq!(report.faults(), ["messages not waited for: 2", "the run was interrupted"]);
     }
 }

@@ -54,7 +54,7 @@ fn tiles(report: &Report) -> Vec<Tile> {
     let Delivery { acknowledged, missing, repeated, out_of_order } = report.delivery;
     tiles.push(good("acknowledged", acknowledged.to_string()));
     tiles.extend([
-        fault("missing", missing),
+        fault(report.word_for_missing(), missing),
         fault("repeated", repeated),
         fault("out of order", out_of_order),
     ]);

@@ -1,6 +1,6 @@
 //! The profile of a centre, from TOML (docs/operate/load.md).
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, anyhow, ensure};
 use serde::{Deserialize, Deserializer};
 use std::path::Path;
 use std::time::Duration;
@@ -196,7 +196,11 @@ impl Profile {
     /// # Errors
     /// It has a wrong value.
     pub fn parse(text: &str) -> Result<Self> {
-        let profile: Self = toml::from_str(text)?;
+        let profile: Self = toml::from_str(text).map_err(|error| {
+            let is_at_comma = error.span().is_some_and(|span| text.as_bytes().get(span.start) == Some(&b','));
+            let hint = if is_at_comma { "write decimals with a point, and no commas in numbers" } else { "" };
+            anyhow!("{error}{hint}")
+        })?;
         profile.check()?;
         Ok(profile)
     }
@@ -240,10 +244,10 @@ impl Profile {
             ("staff.queues_each", staff.queues_each as f64, 1.0, 60.0),
             ("staff.conversations_each", staff.conversations_each as f64, 1.0, 20.0),
             ("staff.supervisors", staff.supervisors as f64, 0.0, 2_000.0),
-            ("staff.cases_screens", staff.cases_screens as f64, 0.0, staff.agents as f64),
         ] {
             ensure!((least..=most).contains(&value), "{field} is {value}: it must be from {least} to {most}");
         }
+        ensure!(staff.cases_screens <= staff.agents, "staff.cases_screens must not exceed staff.agents");
         ensure!(
             staff.agents * staff.queues_each >= queues.count(),
             "some queues have no agent: raise staff.agents or staff.queues_each"
@@ -294,16 +298,13 @@ mod tests {
             ("30", "\"soon\"", "it looks like 500ms"),
             ("30", "0", "duration, in seconds, is 0"),
             ("app = 1", "app = -1", "arrivals.app is -1"),
+            ("app = 1", "app = 1,5", "write decimals with a point"),
             ("app = 1", "app = nan", "arrivals.app is NaN"),
             ("app = 1", "", "the sum of arrivals"),
             ("app = 1", "fax = 1", "unknown field `fax`"),
             ("app = 1", "whatsapp = -1", "arrivals.whatsapp is -1"),
             ("app = 1", "app = 1\n[changes]\nstatuses = -1", "changes.statuses is -1"),
-            (
-                "agents = 2",
-                "agents = 2\ncases_screens = 3",
-                "staff.cases_screens is 3: it must be from 0 to 2",
-            ),
+            ("agents = 2", "agents = 2\ncases_screens = 3", "must not exceed staff.agents"),
             ("offers = 2", "offers = 7", "some queues have no agent"),
             ("agents = 2", "", "staff.agents is 0"),
         ] {

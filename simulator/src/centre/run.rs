@@ -142,7 +142,7 @@ impl Run<'_> {
                 self.interrupts.before_first(traffic.run(speed, self.processes)).await.is_none();
             let mut stage = traffic.figures();
             stage.breaches = match report.is_interrupted {
-                true => vec!["its stage was cut short".to_owned()],
+                true => vec!["the stage was cut short".to_owned()],
                 false => threshold::breaches(&stage, thresholds),
             };
             if *finds_limit && !report.is_interrupted {

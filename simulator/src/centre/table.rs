@@ -115,7 +115,8 @@ pub fn table(report: &Report) -> String {
     }
     let Delivery { acknowledged, missing, repeated, out_of_order } = report.delivery;
     lines.push(format!(
-        "messages: {acknowledged} acknowledged, {missing} missing, {repeated} repeated, {out_of_order} out of order"
+        "messages: {acknowledged} acknowledged, {missing} {}, {repeated} repeated, {out_of_order} out of order",
+        report.word_for_missing()
     ));
     lines.join("\n") + "\n"
 }

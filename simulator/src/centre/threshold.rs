@@ -35,7 +35,7 @@ impl Threshold {
         let Self { measure, percent, max_ms } = self;
         let Some(times) = stage.times.get(measure) else {
             return Some(format!(
-                "{} was never measured: lengthen the run, or change the profile",
+                "{} was never measured: use a profile that causes it, or lengthen the run",
                 measure.name()
             ));
         };

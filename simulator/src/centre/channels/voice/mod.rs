@@ -49,6 +49,7 @@ impl ChannelClient {
             "credentials": { "password": "unchecked" },
         });
         let Touchpoint { id: touchpoint, .. } = admin.call("/api/entrances/save", line).await?;
+        eprintln!("waiting for the phone line to register at the generator");
         timeout(REGISTRATION_MAX, pbx.registration()).await.context("the line has not registered")?;
         Ok(Self { touchpoint, pbx })
     }
