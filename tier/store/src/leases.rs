@@ -47,7 +47,7 @@ pub async fn take<Cursor: DeserializeOwned + Default>(
 }
 
 fn lost() -> Error {
-    Error::conflict("another instance has the lease now")
+    Error::conflict("another instance has the lease now, or its subject was deleted")
 }
 
 impl Lease {
