@@ -85,6 +85,9 @@ async fn a_locked_thread_holds_up_no_other_of_its_batch() {
     let free = async {
         let outcome =
             (send(&shop.store, &shop, "free", "two").await, finished.fetch_add(1, Ordering::Relaxed));
+        // The other message may have needed a reading first, and so have missed this batch.
+        let waiters = "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
+        while shop.lines(waiters).await.is_empty() {}
         holder.commit().await.unwrap();
         outcome
     };
