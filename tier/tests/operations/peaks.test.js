@@ -1,7 +1,9 @@
 // What desks and callers get while an instance stops, waits for its store, or is overloaded.
 
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { after, before, describe, it } from "node:test";
+import WebSocket from "ws";
 import { company, setUp, socket } from "../harness/company.js";
 import { FOR_GENERATOR, generator } from "../harness/load-generator.js";
 import { cleanUp, freeAddress, needsPostgres, postgres, serve, start, succeed, until } from "../harness/processes.js";
@@ -54,6 +56,21 @@ describe("peaks", needsPostgres, () => {
       },
     );
     return { heard, directories: () => heard.flatMap(({ directory }) => directory ?? []) };
+  }
+
+  /** Opens 250 windows that do not dial again. Each has a promise of the time at which it closes. */
+  async function openCrowd(web) {
+    const url = `${web.replace("http", "ws")}/api/socket?domain=${firm.domain}&directory=parts`;
+    const windows = [];
+    for (const name of ["Ida", "Jon", "Kim", "Leo", "Mia"]) {
+      const { cookie } = await firm.agent(name);
+      for (let number = 0; number < 50; number++) {
+        const window = new WebSocket(url, { headers: { origin: web, cookie } });
+        await once(window, "message");
+        windows.push({ closedAt: once(window, "close").then(() => Date.now()) });
+      }
+    }
+    return windows;
   }
 
   it("a window gets the shared directory by its hash, and only what changes afterwards", async () => {
@@ -117,11 +134,16 @@ describe("peaks", needsPostgres, () => {
       ...place(),
       ...FOR_GENERATOR,
     ]);
+    const crowd = await openCrowd(second.web);
     const urls = `${server.web},${second.web}`;
     const load = generator(await newLink(), profile("14s", "chat = 4", 40), "--url", urls, "--keep");
     await load.printed(/^stage 1,/m, 180);
     const began = Date.now();
     assert.equal(await second.stop("SIGTERM"), 0);
+    // So few desks would keep their sessions even if all moved at once. These windows take two seconds.
+    const ends = await Promise.all(crowd.map(({ closedAt }) => closedAt));
+    assert.ok(Math.min(...ends) >= began, "the windows were open until the stop");
+    assert.ok(Math.max(...ends) - Math.min(...ends) >= 500, "the windows closed a few at a time");
     const { status, output, report } = await load.result;
     assert.equal(status, 0, output);
     const { reconnect, status: statuses, cases } = report.stages[0].times;
