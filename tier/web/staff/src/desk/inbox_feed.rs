@@ -4,7 +4,6 @@ use super::staggered_signal::{Pace, StaggeredSignal};
 use messages::ConversationId;
 use messages::base::signals::Topic;
 use messages::cases::lists::inbox::{self, Reader, Row};
-use messages::lists::conversation_lists::Summary;
 use serde_json::value::RawValue;
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -31,7 +30,7 @@ answers! {
         #[serde(rename = "oldest")]
         first_page: InboxPage,
         /// The conversations of that page that were not in the last update, or have changed since.
-        #[ts(as = "Vec<Summary>")]
+        #[ts(as = "Vec<messages::lists::conversation_lists::Summary>")]
         rows: Vec<Box<RawValue>>,
         count: i64,
         /// The agent's queues.

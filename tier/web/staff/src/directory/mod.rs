@@ -12,8 +12,7 @@ pub(crate) use shared::changes_directory;
 use messages::encryption::hash;
 use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Map, Value};
-use shared::{Common, Shared, TouchpointCapabilities};
-use std::collections::BTreeMap;
+use shared::{Common, Shared};
 use std::sync::Arc;
 use web_base::api::answers;
 use web_base::{Caller, Result};
@@ -26,7 +25,7 @@ answers! {
         #[serde(flatten)]
         common: &'a Common,
         /// By touchpoint, where it has a connector.
-        #[ts(as = "BTreeMap<String, TouchpointCapabilities>")]
+        #[ts(as = "std::collections::BTreeMap<String, shared::TouchpointCapabilities>")]
         carriage: &'a RawValue,
         /// The hash of the shared part.
         shared: &'a str,

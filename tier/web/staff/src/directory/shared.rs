@@ -8,7 +8,7 @@ use axum::extract::Path;
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
 use channels::{Capabilities, Channel, SenderIdentity};
-use messages::accounts::cluster_config::{self, Kind, Resource};
+use messages::accounts::cluster_config::{self, Kind};
 use messages::automations::rules::definitions;
 use messages::base::signals::{SignalledValues, Topic};
 use messages::content::uploads::Rules;
@@ -46,9 +46,9 @@ answers! {
 
     #[ts(rename = "CommonDirectory")]
     pub(super) struct Common {
-        #[ts(as = "Vec<Resource>")]
+        #[ts(as = "Vec<cluster_config::Resource>")]
         queues: Box<RawValue>,
-        #[ts(as = "Vec<Resource>")]
+        #[ts(as = "Vec<cluster_config::Resource>")]
         touchpoints: Box<RawValue>,
         #[ts(as = "Vec<TeamName>")]
         teams: Box<RawValue>,
