@@ -10,7 +10,7 @@ from dataclasses import astuple, dataclass
 from pathlib import Path
 
 # Places in /proc/PID/stat, after the name.
-STATE, PARENT, STARTED = 0, 1, 19
+STATE, SESSION, STARTED = 0, 3, 19
 STOP_WAIT_S = 3
 ENV = {"PATH": "/usr/sbin:/usr/bin:/bin", "DOVECOT_HOSTNAME": "mail", "DOVECOT_HOSTDOMAIN": "mail.centre.test"}
 
@@ -53,15 +53,20 @@ def running(home: Path) -> list[Process]:
     return [process for fields in noted if (process := Process(*fields)).is_running()]
 
 
-def stop(home: Path) -> None:
-    """With their children: Dovecot would let open connections go on."""
-    parents = {process.pid for process in running(home)}
+def _members(sessions: set[int]) -> set[int]:
     pids = [int(path.name) for path in Path("/proc").glob("[0-9]*")]
-    ours = [Process.of(pid) for pid in pids if pid in parents or _stat(pid, PARENT) in parents]
+    return {pid for pid in pids if _stat(pid, SESSION) in sessions}
+
+
+def stop(home: Path) -> None:
+    """With their children, also those that start meanwhile: Dovecot's would keep its connections and ports."""
+    sessions = {process.pid for process in running(home)}
     for number in (signal.SIGTERM, signal.SIGKILL):
-        for process in filter(Process.is_running, ours):
-            with suppress(ProcessLookupError):
-                os.kill(process.pid, number)
+        signalled: set[int] = set()
         end = time.monotonic() + STOP_WAIT_S
-        while time.monotonic() < end and any(map(Process.is_running, ours)):
+        while time.monotonic() < end and (members := _members(sessions)):
+            for pid in members - signalled:
+                with suppress(ProcessLookupError):
+                    os.kill(pid, number)
+            signalled |= members
             time.sleep(0.05)
