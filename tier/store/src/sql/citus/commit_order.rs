@@ -194,12 +194,13 @@ impl Database for Ordered<dyn Database> {
         self.noting_failure(self.inner.query_urgently(sql, parameters).await)
     }
 
-    /// Queries of distributed tables have no time limit.
+    /// The wait comes before the time limit, which could end it between taking its lock and releasing it.
     async fn query_for_list(&self, queries: Vec<Statement>) -> Result<Vec<Vec<Vec<Value>>>> {
         if self.must_any_wait(&queries) {
-            return self.query_many(queries).await;
+            self.citus.recover_if_needed().await?;
+            self.query_after_commits(Vec::new()).await?;
         }
-        self.inner.query_for_list(queries).await
+        self.noting_failure(self.inner.query_for_list(queries).await)
     }
 
     /// Each server takes its own snapshot, at its first query. No commit may come in between.

@@ -1,7 +1,7 @@
 //! The statements that a server with Citus gets. `./test citus` shows their effect on a real one.
 
 use super::{DistributedTable, in_commit_order};
-use crate::sql::{Connection, Database, Dialect, Transaction, Value};
+use crate::sql::{Connection, Database, Dialect, Statement, Transaction, Value};
 use crate::{Error, Result};
 use async_trait::async_trait;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -69,6 +69,11 @@ impl Database for Server {
         Ok(Arc::new(self.clone()))
     }
 
+    async fn query_for_list(&self, queries: Vec<Statement>) -> Result<Vec<Vec<Vec<Value>>>> {
+        self.steps.lock().unwrap().push("limit");
+        self.query_many(queries).await
+    }
+
     async fn snapshot(&self) -> Result<Arc<dyn Connection>> {
         Ok(Arc::new(self.clone()))
     }
@@ -116,5 +121,15 @@ async fn after_a_failure_nothing_is_read_until_the_workers_have_finished_their_c
         server.is_worker_down.store(is_worker_down, Ordering::Relaxed);
         let has_failed = database.query(READ, args![]).await.is_err();
         assert_eq!((has_failed, server.take_steps().as_str()), (is_worker_down, expected));
+    }
+}
+
+#[tokio::test]
+async fn a_list_gets_its_time_limit_after_the_wait_for_commits() {
+    for (has_citus, expected) in [(true, "reach recover wait limit read"), (false, "limit read")] {
+        let server = Server { has_citus, ..Server::default() };
+        let database = in_commit_order(Arc::new(server.clone()), TABLES);
+        database.query_for_list(vec![Statement::new(READ, args![])]).await.unwrap();
+        assert_eq!(server.take_steps(), expected);
     }
 }
