@@ -296,6 +296,7 @@ pub static SCHEMA: Schema = Schema {
                     include_str!("../../migrations/unreleased/0045-cases.postgres.sql"),
                 ),
                 Script::Both(include_str!("../../migrations/unreleased/0045-statuses.sql")),
+                Script::Both(include_str!("../../migrations/unreleased/0045-checksums.sql")),
             ],
             backfills: crate::staff::request_texts::BACKFILLS,
             oldest_reader: 45,

@@ -27,7 +27,7 @@ pub(crate) use grouping_set::{GroupingSet, Level};
 pub(crate) use pending::Pending;
 pub use refresh::{Progress, Round, advance};
 pub(crate) use state::State;
-pub(crate) use stored::RowReader;
+pub(crate) use stored::{Checksum, RowReader, read_unless_known};
 pub use survey::Survey;
 pub(crate) use tally::{Part, Tally};
 pub use upkeep::keep_up;

@@ -5,8 +5,9 @@ use super::grouping_set::{GroupingSet, Level};
 use super::merger::Rows;
 use crate::period::{HOUR_MS, MINUTE_MS, floor};
 use messages::reporting::facts::Fact;
-use messages::sql::Statement;
+use messages::sql::{Statement, Value};
 use messages::{Db, Result, Tx};
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::ops::Range;
 
 /// The target size of a batch of aggregates.
@@ -61,6 +62,36 @@ impl RowReader {
     }
 }
 
+/// Tells the cells of a row from those of any other row of its set. It is only compared with other stored values, so
+/// builds need not agree on it.
+pub(crate) type Checksum = i64;
+
+fn checksum_of(row: &Aggregate) -> Checksum {
+    let mut hasher = DefaultHasher::new();
+    (row.began_at, &row.cells).hash(&mut hasher);
+    hasher.finish().cast_signed()
+}
+
+/// The rows of a set of hours that overlap some time, at one moment and without their spreads. The known ones come
+/// without their cells too.
+pub(crate) async fn read_unless_known(
+    db: &Db,
+    domain: &str,
+    set: GroupingSet,
+    time: &Range<i64>,
+    known: Vec<Checksum>,
+) -> Result<Vec<(Checksum, Aggregate)>> {
+    let is_known = db.dialect.is_in("$6");
+    let sql = format!(
+        "SELECT checksum, began_at, CASE WHEN checksum {is_known} THEN NULL ELSE cells END, NULL FROM fact_sum
+        WHERE domain = $1 AND fact = $2 AND cut = $3 AND began_at >= $4 AND began_at < $5 AND format = {FORMAT}"
+    );
+    let start = floor(time.start, HOUR_MS);
+    // An empty array would be bound as one of texts.
+    let known = Value::Array(known.into_iter().map(Value::Int).chain([Value::Null]).collect());
+    db.all(&sql, args![domain, set.fact, set.number, start, time.end, known]).await
+}
+
 /// Deletes the rows of a level that start within some time.
 pub(super) async fn delete(tx: &Tx, domain: &str, fact: Fact, level: Level, time: &Range<i64>) -> Result {
     let sets: Vec<String> = GroupingSet::all(fact, level).iter().map(|set| set.number.to_string()).collect();
@@ -74,12 +105,11 @@ pub(super) async fn delete(tx: &Tx, domain: &str, fact: Fact, level: Level, time
 pub(super) async fn insert(tx: &Tx, domain: &str, rows: Rows) -> Result {
     let mut rows = rows.into_iter().peekable();
     while rows.peek().is_some() {
-        let batch =
-            rows.by_ref().take(INSERTED_AT_ONCE).map(|(set, Aggregate { began_at, cells, spreads })| {
-                values![fact = set.fact, cut = set.number, began_at]
-                    .with_blob("cells", cells)
-                    .with_blob("spreads", spreads)
-            });
+        let batch = rows.by_ref().take(INSERTED_AT_ONCE).map(|(set, row)| {
+            values![fact = set.fact, cut = set.number, began_at = row.began_at, checksum = checksum_of(&row)]
+                .with_blob("cells", row.cells)
+                .with_blob("spreads", row.spreads)
+        });
         let insert = Statement::insert_rows("fact_sum", values![domain, format = FORMAT], batch.collect());
         tx.run(&insert.sql, insert.parameters).await?;
     }

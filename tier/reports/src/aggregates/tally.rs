@@ -41,6 +41,12 @@ impl Tally {
         }
     }
 
+    /// Takes back a part that was added without its distribution.
+    pub(crate) fn subtract(&mut self, part: Part<'_>) {
+        self.count -= part.count;
+        self.sum = self.sum.saturating_sub(part.sum);
+    }
+
     pub(crate) fn max(&self) -> Option<u64> {
         self.distribution.as_ref().map(|distribution| distribution.max)
     }

@@ -8,6 +8,7 @@ mod harness;
 mod aggregates;
 mod comparisons;
 mod custom_measures;
+mod day_totals;
 mod dictionary;
 mod lists;
 mod measures;

@@ -1,5 +1,6 @@
 //! The computation of a domain's snapshots.
 
+use super::day::Today;
 use super::rows::{self, Routing};
 use super::snapshot::{Common, Figures, List, Selection, Snapshot, Status};
 use super::tallies::{LONGEST_PERIOD_MS, Recent};
@@ -24,7 +25,7 @@ const ROUTING_MAX: Duration = Duration::from_secs(3);
 const FIGURES_LIFE_FACTOR: u32 = 100;
 const FIGURES_LIFE_MIN: Duration = Duration::from_secs(2);
 const FIGURES_LIFE_MAX: Duration = Duration::from_secs(5);
-/// Late on a large centre's day they take so long that they must serve longer.
+/// On a busy machine they take so long that they must serve longer.
 const FIGURES_LIFE_FACTOR_MIN: u32 = 20;
 
 pub(super) struct SnapshotBuilder {
@@ -32,6 +33,8 @@ pub(super) struct SnapshotBuilder {
     domain: Domain,
     entries: Entries,
     legs: RecentLegs,
+    /// By time zone.
+    todays: HashMap<String, Today>,
     figures_due: Instant,
 }
 
@@ -42,6 +45,7 @@ impl SnapshotBuilder {
             entries: Entries::new(&domain.id),
             domain,
             legs: RecentLegs::new(LONGEST_PERIOD_MS),
+            todays: HashMap::new(),
             figures_due: Instant::now(),
         }
     }
@@ -89,12 +93,14 @@ impl SnapshotBuilder {
         } else {
             former.clone()
         };
-        for selection in selections {
-            if !figures.days.contains_key(&selection.zone) {
-                let day = former.days.get(&selection.zone).cloned().unwrap_or_default();
-                figures.days.insert(selection.zone.clone(), day.next(store, domain, &selection.zone).await?);
+        for Selection { zone, .. } in selections.iter().map(Arc::as_ref) {
+            if !figures.days.contains_key(zone) {
+                let today = Today::read(self.todays.remove(zone), store, domain, zone).await?;
+                figures.days.insert(zone.clone(), today.day.clone());
+                self.todays.insert(zone.clone(), today);
             }
         }
+        self.todays.retain(|zone, _| figures.days.contains_key(zone));
         Ok(figures)
     }
 }

@@ -3,7 +3,7 @@
 use serde::{Serialize, Serializer};
 use serde_json::value::RawValue;
 use std::borrow::Borrow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::marker::PhantomData;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
@@ -18,10 +18,11 @@ pub(super) trait Keyed: Clone + PartialEq + Serialize {
 pub(super) struct Table<Row> {
     /// Unique in the process; 0 for the default.
     serial: u64,
-    rows: BTreeMap<String, Row>,
+    /// States share the rows in which they agree.
+    rows: BTreeMap<Arc<str>, Arc<Row>>,
     /// The serial of the state before, and the keys at which that differs.
     parent: u64,
-    touched: Vec<String>,
+    touched: Vec<Arc<str>>,
     /// The changes since that state, for readers who see them all.
     all_changes: OnceLock<Arc<RawValue>>,
 }
@@ -60,30 +61,54 @@ impl<Row> Rows<Row> {
 impl<Row: Keyed> Table<Row> {
     /// The state with these rows: the same one, if nothing differs.
     pub(super) fn next(self: &Arc<Self>, rows: impl IntoIterator<Item = Row>) -> Arc<Self> {
+        let mut changes: BTreeMap<_, _> = rows.into_iter().map(|row| (row.key(), Some(row))).collect();
+        for key in self.rows.keys() {
+            if !changes.contains_key(&**key) {
+                changes.insert(key.to_string(), None);
+            }
+        }
+        self.with(changes)
+    }
+
+    /// The state with other rows at some keys, and without those that have no value: the same one, if nothing differs.
+    pub(super) fn with(self: &Arc<Self>, mut changes: BTreeMap<String, Option<Row>>) -> Arc<Self> {
         static LAST_SERIAL: AtomicU64 = AtomicU64::new(0);
-        let rows = rows.into_iter().map(|row| (row.key(), row)).collect();
-        let touched = self.differences(&rows);
-        if touched.is_empty() {
+        changes.retain(|key, row| self.get(key) != row.as_ref());
+        if changes.is_empty() {
             return Arc::clone(self);
+        }
+        let (mut rows, mut touched) = (self.rows.clone(), Vec::new());
+        for (key, row) in changes {
+            let key = Arc::<str>::from(key);
+            match row {
+                Some(row) => rows.insert(Arc::clone(&key), Arc::new(row)),
+                None => rows.remove(&key),
+            };
+            touched.push(key);
         }
         let serial = LAST_SERIAL.fetch_add(1, Ordering::Relaxed) + 1;
         Arc::new(Self { serial, rows, parent: self.serial, touched, all_changes: OnceLock::new() })
     }
 
-    fn differences(&self, other: &BTreeMap<String, Row>) -> Vec<String> {
-        let keys: BTreeSet<&String> = self.rows.keys().chain(other.keys()).collect();
-        keys.into_iter().filter(|key| self.rows.get(*key) != other.get(*key)).cloned().collect()
+    /// The keys at which a former state differs.
+    fn differences(&self, former: &Self) -> Vec<Arc<str>> {
+        let is_changed = |(key, row): &(&Arc<str>, &Arc<Row>)| {
+            former.rows.get(*key).is_none_or(|former| !Arc::ptr_eq(former, row) && former != *row)
+        };
+        let changed = self.rows.iter().filter(is_changed).map(|(key, _)| key);
+        let gone = former.rows.keys().filter(|key| !self.rows.contains_key(*key));
+        changed.chain(gone).cloned().collect()
     }
 
     pub(super) fn get(&self, key: &str) -> Option<&Row> {
-        self.rows.get(key)
+        self.rows.get(key).map(Arc::as_ref)
     }
 
     fn all_since(&self, former: &Self) -> Option<Rows<Row>> {
         if self.parent != former.serial || self.serial == former.serial {
             return self.visible_since(former, |_| true);
         }
-        let rows = || self.touched.iter().map(|key| (key, self.get(key))).collect();
+        let rows = || self.touched.iter().map(|key| (&**key, self.get(key))).collect();
         let json = self.all_changes.get_or_init(|| to_json(&rows()));
         Some(Rows::new(Arc::clone(json)))
     }
@@ -111,19 +136,19 @@ impl<Row: Keyed> Table<Row> {
             return None;
         }
         let is_child = self.parent == former.serial;
-        let touched = if is_child { &self.touched } else { &former.differences(&self.rows) };
+        let touched = if is_child { &self.touched } else { &self.differences(former) };
         let mut changes = BTreeMap::new();
         for key in touched {
             let row = self.get(key).filter(|row| sees(row));
             if row.is_some() || former.get(key).is_some_and(&sees) {
-                changes.insert(key, row.map(&map));
+                changes.insert(&**key, row.map(&map));
             }
         }
         (!changes.is_empty()).then(|| Rows::new(to_json(&changes)))
     }
 }
 
-fn to_json<Row: Serialize>(rows: &BTreeMap<&String, Option<Row>>) -> Arc<RawValue> {
+fn to_json<Row: Serialize>(rows: &BTreeMap<&str, Option<Row>>) -> Arc<RawValue> {
     serde_json::value::to_raw_value(rows).expect("rows are plain data").into()
 }
 

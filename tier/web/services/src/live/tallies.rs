@@ -34,8 +34,8 @@ pub(super) struct QueueTally {
 
 impl QueueTally {
     /// Segments without a queue get no row.
-    pub(super) fn all(totals: &BTreeMap<QueueChannel, Totals>) -> Vec<Self> {
-        let row = |(place, totals): (&QueueChannel, &Totals)| Self {
+    pub(super) fn new(place: &QueueChannel, totals: &Totals) -> Option<Self> {
+        (!place.queue.is_empty()).then(|| Self {
             queue: place.queue.clone(),
             channel: place.channel,
             figures: totals.fractions(QUEUE_MEASURES),
@@ -45,15 +45,24 @@ impl QueueTally {
             wait_ms: totals.fraction(Measure::AnswerMeanMs).dividend,
             handled: totals.fraction(Measure::Handled).dividend,
             handling_ms: totals.fraction(Measure::HandlingMeanMs).dividend,
-        };
-        totals.iter().filter(|(place, _)| !place.queue.is_empty()).map(row).collect()
+        })
     }
 }
 
 impl Keyed for QueueTally {
     fn key(&self) -> String {
-        format!("{} {}", self.channel.word(), self.queue)
+        queue_key(self.channel, &self.queue)
     }
+}
+
+/// The key of a row about a queue and channel.
+pub(super) fn queue_key(channel: Channel, queue: &str) -> String {
+    format!("{} {queue}", channel.word())
+}
+
+/// The key of a row about an agent's part of those.
+pub(super) fn agent_key(channel: Channel, queue: &str, agent: &str) -> String {
+    format!("{} {queue} {agent}", channel.word())
 }
 
 /// An agent's segments of a queue and channel. Direct transfers and outbound conversations have no queue.
@@ -71,12 +80,12 @@ pub(super) struct AgentTally {
 }
 
 impl AgentTally {
-    pub(super) fn new(agent: String, QueueChannel { queue, channel }: QueueChannel, totals: &Totals) -> Self {
+    pub(super) fn new(agent: &str, place: &QueueChannel, totals: &Totals) -> Self {
         let first_reply = totals.fraction(Measure::FirstReplyAcceptedMeanMs);
         Self {
-            agent,
-            queue,
-            channel,
+            agent: agent.to_owned(),
+            queue: place.queue.clone(),
+            channel: place.channel,
             figures: totals.fractions(AGENT_MEASURES),
             handled: totals.fraction(Measure::Handled).dividend,
             handling_ms: totals.fraction(Measure::HandlingMeanMs).dividend,
@@ -88,7 +97,7 @@ impl AgentTally {
 
 impl Keyed for AgentTally {
     fn key(&self) -> String {
-        format!("{} {} {}", self.channel.word(), self.queue, self.agent)
+        agent_key(self.channel, &self.queue, &self.agent)
     }
 }
 
@@ -128,7 +137,8 @@ impl Recent {
         for (period, minutes) in RECENT_PERIODS {
             let totals = legs.totals_since(now - minutes * 60_000);
             let table = self.tallies.get(&period).cloned().unwrap_or_default();
-            next.tallies.insert(period, table.next(QueueTally::all(&totals)));
+            let rows = totals.iter().filter_map(|(place, totals)| QueueTally::new(place, totals));
+            next.tallies.insert(period, table.next(rows));
             for (place, totals) in &totals {
                 let service = Service::new(minutes, place.channel, totals);
                 next.service.entry(place.queue.clone()).or_default().extend(service);
