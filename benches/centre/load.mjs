@@ -52,7 +52,8 @@ export function runner(options) {
     const { seconds = options.seconds, isSearch, endsIdle, during } = more;
     const files = join(options.reports ?? folder(), name);
     const json = join(folder(), "report.json");
-    writeFileSync(`${files}.toml`, more.profile ?? profile(agents, messagesPerS));
+    const played = more.profile ?? profile(agents, messagesPerS);
+    writeFileSync(`${files}.toml`, played);
     const before = processorTicks();
     const generator = launch(options.generator, [
       ...["centre", ...site.generatorFlags, "--profile", `${files}.toml`, "--keep"],
@@ -76,6 +77,11 @@ export function runner(options) {
     if (is_interrupted) throw new Error(`the run ${name} was interrupted`);
     if (delivery.missing || delivery.repeated || delivery.out_of_order) {
       console.log(`FAULT in the run ${name}: ${JSON.stringify(delivery)}`);
+      process.exitCode = 1;
+    }
+    // A Live that fails costs less than one that works, and would improve the figures.
+    if (/^supervisors = [1-9]/m.test(played) && !stages.some(({ times }) => times.live_gap)) {
+      console.log(`FAULT in the run ${name}: no supervisor got an update of Live; see the server's log`);
       process.exitCode = 1;
     }
     const idleRates = endsIdle && (await sleep(SETTLING_MS).then(() => site.rates(() => sleep(IDLE_MS))));
