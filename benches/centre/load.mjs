@@ -62,10 +62,12 @@ export function runner(options) {
     ]);
     for (const stream of [generator.child.stdout, generator.child.stderr]) stream.pipe(process.stderr);
     const isMeasured = !isSearch && (await firstStage(generator));
+    const began = performance.now();
     const [rates, seen] = isMeasured
       ? await Promise.all([steadyRates(site, generator, seconds), during?.(site, seconds)])
       : [];
     await generator.ended;
+    const playedS = (performance.now() - began) / 1000;
     const after = processorTicks();
     const stolenShare = (after.stolen - before.stolen) / (after.all - before.all);
     writeFileSync(`${files}.log`, site.log());
@@ -85,7 +87,8 @@ export function runner(options) {
       process.exitCode = 1;
     }
     const idleRates = endsIdle && (await sleep(SETTLING_MS).then(() => site.rates(() => sleep(IDLE_MS))));
-    return { stages, stage: stages[0], delivery, seen, rates, idleRates, stolenShare, delayMs: site.line?.meanMs() };
+    const delayMs = site.line?.meanMs();
+    return { stages, stage: stages[0], delivery, seen, rates, idleRates, playedS, stolenShare, delayMs };
   }
 
   return async (build, purpose, load) => {

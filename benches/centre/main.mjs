@@ -28,9 +28,12 @@ Measures of this build:
   delay      The limit with and without 2 ms more on each round trip to the database. A relay adds
              the delay, and takes processor time itself. The title gives the delay that it achieved.
   overload   The rate that it serves at twice its limit's load, and the limit.
+  recovery   Calls, open conversations and the time to recover, when the profile shift-change
+             overloads it. Give it a --speed at which new chats are refused.
   desks      The cost with ten times the agents and with the usual number, at half its limit.
   instances  The cost with one, two and three instances beside the node, at 200 messages per second.
   huge-limit The limit with the profile huge-centre. Give it --seconds for twice a conversation.
+  huge-cost  The cost and the memory with that profile at --speed. It needs the same --seconds.
   hour       An hour of that profile at --speed, with the trend of the memory.
 
 Flags:

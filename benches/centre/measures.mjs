@@ -52,6 +52,7 @@ function once(work) {
 
 export function measures({ builds, threshold, agents }, run) {
   const [own] = builds;
+  const huge = { profile: shipped("huge-centre"), speed: own.speed };
 
   async function search(build, purpose, load) {
     const found = await run(build, purpose, { ...load, isSearch: true });
@@ -105,12 +106,14 @@ export function measures({ builds, threshold, agents }, run) {
       show("The same load with three instances", rows, { three: await withInstances(3), one });
     },
     async "huge-limit"() {
-      const found = await search(own, "huge-limit", { profile: shipped("huge-centre"), speed: own.speed });
+      const found = await search(own, "huge-limit", huge);
       show(`The limit of the huge centre at ${threshold}`, COSTS, { found });
     },
+    async "huge-cost"() {
+      show("The cost of the huge centre", ENDURANCE, { huge: await run(own, "huge-cost", huge) });
+    },
     async hour() {
-      const hour = await run(own, "hour", { profile: shipped("huge-centre"), speed: own.speed, seconds: HOUR_S });
-      show("An hour of the huge centre", ENDURANCE, { hour });
+      show("An hour of the huge centre", ENDURANCE, { hour: await run(own, "hour", { ...huge, seconds: HOUR_S }) });
     },
     ...peaks(builds, run),
   };

@@ -8,6 +8,7 @@ const MINUTE_S = 60;
 /** A killed instance is away for this long. Webhooks need its own address, and are given up after a minute. */
 const RETURN_MS = 50_000;
 const ROLLOUT_S = 420;
+const CALLS_IN_OVERLOAD_PER_S = 3;
 
 const without = (profile, ...keys) => profile.replace(new RegExp(`^(${keys.join("|")}) = .*\n`, "gm"), "");
 const time = (measure, percentile) => (run) => run.stage.times[measure]?.[`${percentile}_ms`];
@@ -35,6 +36,10 @@ const WAITS = {
   "refusals of new chats": ({ stage }) => sum(stage.retries, /too many conversations/),
   "greatest lag of the follower, ms": ({ seen }) => seen,
   "cores of product and database": (run) => cores(run, "product", "database"),
+};
+const CALL_WAITS = {
+  "a call's wait, median, ms": time("call_answer", "p50"),
+  "a call's wait, p99, ms": time("call_answer", "p99"),
 };
 
 /** Restarts each of two instances, and then kills one. */
@@ -84,14 +89,7 @@ export function peaks(builds, run) {
         show(`Chats with and without a shift change, in the build "${build.name}"`, WAITS, { changing, alone });
       }
     },
-    outage() {
-      const rows = {
-        ...WAITS,
-        "a call's wait, median, ms": time("call_answer", "p50"),
-        "a call's wait, p99, ms": time("call_answer", "p99"),
-      };
-      return compare("An outage", rows, "outage", minuteOf(shipped("outage")));
-    },
+    outage: () => compare("An outage", { ...WAITS, ...CALL_WAITS }, "outage", minuteOf(shipped("outage"))),
     calls() {
       const perSecond = 10;
       const profile = without(shipped("outage"), "chat", "supervisors")
@@ -109,6 +107,24 @@ export function peaks(builds, run) {
         "a call's wait, median, ms": time("call_answer", "p50"),
       };
       return compare(`At ${perSecond} calls a second`, rows, "calls", minuteOf(profile));
+    },
+    async recovery() {
+      const [own] = builds;
+      const profile = shipped("shift-change")
+        .replace(/^chat = .*/m, `$&\ncall = ${CALLS_IN_OVERLOAD_PER_S / own.speed}`)
+        .replace(/^wrap_up = .*/m, '$&\ntalk = "10s"');
+      const rows = {
+        ...WAITS,
+        ...CALL_WAITS,
+        "to the customer, median, ms": time("to_customer", "p50"),
+        "to the customer, p99, ms": time("to_customer", "p99"),
+        "greatest memory of the product, MiB": ({ stage }) => stage.usage.product.memory.max_mib,
+        "from the last arrival to the end, s": ({ playedS }) => playedS - MINUTE_S,
+        "conversations that did not end": ({ stage }) => stage.unfinished,
+        "acknowledged messages": ({ delivery }) => delivery.acknowledged,
+      };
+      const overloaded = await run(own, "recovery", { ...minuteOf(profile), speed: own.speed });
+      show(`A shift change at speed ${own.speed}, with calls`, rows, { overloaded });
     },
     rollout() {
       const rows = {
