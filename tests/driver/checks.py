@@ -40,7 +40,10 @@ CLIPPY = Phase(
 RUST_TESTS = nextest(
     "Rust tests",
     f"not {ALERT_TESTS}",
-    uses=[tools.POSTGRESQL, tools.REDIS, tools.PROMETHEUS, tools.CURL, tools.OPENSSL, *tools.CLIENT_GENERATORS],
+    uses=[
+        *(tools.POSTGRESQL, tools.REDIS, tools.PROMETHEUS, tools.CURL, tools.OPENSSL, tools.SPEECH_AND_MUSIC),
+        *tools.CLIENT_GENERATORS,
+    ],
     counts_ignored=True,
 )
 STORES_TESTS = nextest(
@@ -49,7 +52,9 @@ STORES_TESTS = nextest(
 MESSAGING_FORMATS = nextest("messaging: formats", "package(centralita-channels) & test(/^messaging::/)")
 FLOWS_CORE = nextest("flows: checks and runs", "package(centralita-flows)")
 AUTOMATIONS_CORE = nextest("automations: requests", "package(centralita-automations)")
-VOICE_CORE = nextest("voice: SIP and audio", "package(/^centralita-(voice|audio|media)$/)")
+VOICE_CORE = nextest(
+    "voice: SIP and audio", "package(/^centralita-(voice|audio|media)$/)", uses=[tools.SPEECH_AND_MUSIC]
+)
 
 # Biome's settings in tier/ reach no file outside it.
 _BIOME = "../tier/node_modules/.bin/biome ci --error-on-warnings --indent-style=space --line-width=120"

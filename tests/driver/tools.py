@@ -92,6 +92,28 @@ SPEECH_SAMPLES = Tool(
     by_hand="(the speech samples need Debian or Ubuntu)",
     data_file="/usr/share/asterisk/sounds/en_US_f_Allison/vm-intro.wav",
 )
+SPEECH_AND_MUSIC = Tool(
+    "Asterisk's prompts in two languages, and its music",
+    [],
+    apt="asterisk-core-sounds-en-wav asterisk-core-sounds-es-wav asterisk-moh-opsound-wav",
+    by_hand="(the speech samples need Debian or Ubuntu)",
+    data_file="/usr/share/asterisk/moh/macroform-cold_day.wav",
+)
+TONE_DECODER = Tool("multimon-ng", ["multimon-ng"], apt="multimon-ng")
+TURN_SERVER = Tool(
+    "coturn",
+    ["turnserver"],
+    [
+        WithLibraries(
+            ["usr/bin/turnserver"],
+            [
+                *("coturn", "libhiredis0.14", "libmariadb3", "libpq5", "libsqlite3-0"),
+                *(f"libevent-{part}-2.1-7" for part in ("core", "extra", "openssl", "pthreads")),
+            ],
+        )
+    ],
+    by_hand="(the TURN server needs Debian 12)",
+)
 
 CLIENT_GENERATORS = [
     Tool(

@@ -10,7 +10,8 @@ const OPUS_BITS_PER_SECOND: i32 = 24_000;
 const OPUS_EXPECTED_LOSS_PERCENT: i32 = 10;
 /// The scale ends at 10.
 const OPUS_COMPLEXITY: i32 = 1;
-const OPUS_PAYLOAD_MAX: usize = 256;
+/// A stored packet has its length in one byte.
+const OPUS_PAYLOAD_MAX: usize = 255;
 const OPUS_PACKET_SAMPLES_MAX: usize = samples_in(120);
 /// A longer gap is silent.
 const CONCEALED_FRAMES_MAX: u8 = 4;
@@ -31,8 +32,13 @@ impl Encoder {
         Self(match codec {
             Codec::Pcmu => EncoderState::Pcmu,
             Codec::Pcma => EncoderState::Pcma,
-            Codec::Opus => EncoderState::Opus(opus_encoder()),
+            Codec::Opus => EncoderState::Opus(opus_encoder(OPUS_BITS_PER_SECOND, OPUS_EXPECTED_LOSS_PERCENT)),
         })
+    }
+
+    /// An Opus encoder whose packets cannot get lost.
+    pub(crate) fn for_storage(bits_per_second: i32) -> Self {
+        Self(EncoderState::Opus(opus_encoder(bits_per_second, 0)))
     }
 
     /// The payload of the next frame.
@@ -51,12 +57,12 @@ impl Encoder {
     }
 }
 
-fn opus_encoder() -> Box<OpusEncoder> {
+fn opus_encoder(bits_per_second: i32, loss_percent: i32) -> Box<OpusEncoder> {
     let mut encoder = OpusEncoder::new(SAMPLE_RATE as i32, 1, Application::Voip).expect("Opus has 8 kHz");
-    encoder.bitrate_bps = OPUS_BITS_PER_SECOND;
+    encoder.bitrate_bps = bits_per_second;
     encoder.complexity = OPUS_COMPLEXITY;
-    encoder.use_inband_fec = true;
-    encoder.packet_loss_perc = OPUS_EXPECTED_LOSS_PERCENT;
+    encoder.use_inband_fec = loss_percent > 0;
+    encoder.packet_loss_perc = loss_percent;
     Box::new(encoder)
 }
 

@@ -5,6 +5,8 @@ use std::fmt;
 
 /// In the order of their event codes (RFC 4733, section 3.2).
 const KEYS: &str = "0123456789*#ABCD";
+/// The same row by row, as on the keypad.
+const KEYPAD: &str = "123A456B789C*0#D";
 
 /// A key. `Debug` hides it, because it may be part of a PIN.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,6 +34,16 @@ impl Key {
 
     pub(crate) fn code(self) -> u8 {
         self.0
+    }
+
+    /// The key in a row and a column of the keypad, both from 0 to 3.
+    pub(crate) fn at(row: usize, column: usize) -> Self {
+        Self::from_char(char::from(KEYPAD.as_bytes()[4 * row + column])).expect("the keypad has only keys")
+    }
+
+    pub(crate) fn row_and_column(self) -> (usize, usize) {
+        let place = KEYPAD.find(self.to_char()).expect("the keypad has every key");
+        (place / 4, place % 4)
     }
 }
 

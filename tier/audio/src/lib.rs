@@ -5,9 +5,11 @@
 
 mod clip;
 pub mod codec;
+pub mod compression;
 pub mod endpoint;
 pub mod g711;
 mod key;
+mod key_tones;
 pub mod room;
 pub mod rtp;
 pub mod speech;
@@ -40,4 +42,10 @@ const fn samples_in(milliseconds: u32) -> usize {
 fn level(samples: &[i16]) -> u32 {
     let sum: u64 = samples.iter().map(|sample| u64::from(sample.unsigned_abs())).sum();
     (sum / samples.len().max(1) as u64) as u32
+}
+
+fn mix(sum: &mut Frame, voice: &Frame) {
+    for (sum, sample) in sum.iter_mut().zip(voice) {
+        *sum = sum.saturating_add(*sample);
+    }
 }

@@ -10,6 +10,10 @@ pub(crate) static RINGBACK: LazyLock<Vec<u8>> = LazyLock::new(|| tone(425.0, 1_0
 pub(crate) static BEEP: LazyLock<Vec<u8>> = LazyLock::new(|| tone(1_000.0, 400, 100));
 pub(crate) static MELODY: LazyLock<Vec<u8>> = LazyLock::new(melody);
 
+/// A key's two tones tell its row and its column (ITU-T Q.23).
+pub(crate) const ROW_HERTZ: [f32; 4] = [697.0, 770.0, 852.0, 941.0];
+pub(crate) const COLUMN_HERTZ: [f32; 4] = [1_209.0, 1_336.0, 1_477.0, 1_633.0];
+
 const TONE_VOLUME: f32 = 0.2;
 const NOTE_VOLUME: f32 = 0.1;
 const NOTE_SAMPLES: usize = samples_in(400);
@@ -47,10 +51,8 @@ fn melody() -> Vec<u8> {
     g711::encode(&samples)
 }
 
-/// One sample of a key's two tones, which tell its row and its column (ITU-T Q.23).
+/// One sample of a key's two tones.
 pub(crate) fn key_sample(key: Key, position: usize) -> i16 {
-    let place = "123A456B789C*0#D".find(key.to_char()).unwrap_or_default();
-    let row = [697.0, 770.0, 852.0, 941.0][place / 4];
-    let column = [1_209.0, 1_336.0, 1_477.0, 1_633.0][place % 4];
-    from_float(TONE_VOLUME * (sine(row, position) + sine(column, position)))
+    let (row, column) = key.row_and_column();
+    from_float(TONE_VOLUME * (sine(ROW_HERTZ[row], position) + sine(COLUMN_HERTZ[column], position)))
 }

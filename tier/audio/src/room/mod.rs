@@ -4,15 +4,15 @@ mod player;
 mod recorder;
 mod settings;
 
-pub use crate::rtp::Quality;
 pub use recorder::Chunk;
 pub use settings::{Listening, ParticipantId, Playback, Recording, Settings, Sound};
 
-use crate::rtp::{Packet, Receiver, Sender};
-use crate::{Clip, ClipId, Format, Frame, Key, SILENCE};
+use crate::rtp::{Packet, Quality, Receiver, Sender, Voice};
+use crate::{Clip, ClipId, Format, Key, SILENCE, mix};
 use player::{Clips, Player};
-use recorder::Recorder;
+use recorder::{Channel, Recorder};
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 /// Something that a room's controller needs to know.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -33,6 +33,7 @@ struct Participant {
     /// `None` until it is connected.
     sender: Option<Sender>,
     player: Player,
+    are_prompts_delayed: bool,
 }
 
 /// The participants of a call, with their streams. Methods ignore a participant that the settings do not have.
@@ -73,6 +74,13 @@ impl Room {
         }
     }
 
+    /// Lets a participant's prompts and music wait, as long as it could not hear them.
+    pub fn delay_prompts(&mut self, id: ParticipantId, are_delayed: bool) {
+        if let Some(participant) = self.participants.get_mut(&id) {
+            participant.are_prompts_delayed = are_delayed;
+        }
+    }
+
     /// The clips that the settings name, and that were not added yet.
     #[must_use]
     pub fn missing_clips(&self) -> BTreeSet<ClipId> {
@@ -85,13 +93,12 @@ impl Room {
         self.clips.insert(clip.id().clone(), clip);
     }
 
-    /// Takes a packet that a connected participant has sent.
-    pub fn receive(&mut self, from: ParticipantId, packet: &Packet<'_>) {
+    /// Takes a packet that a connected participant has sent. Its `arrival` counts from any fixed moment.
+    pub fn receive(&mut self, from: ParticipantId, packet: &Packet<'_>, arrival: Duration) {
         let Some(participant) = self.participants.get_mut(&from) else { return };
         let Some(sender) = &participant.sender else { return };
-        if let Some(key) = participant.receiver.receive(sender.format(), packet) {
-            participant.player.note_key(&participant.listening);
-            self.events.push(Event::Key { from, key });
+        if let Some(key) = participant.receiver.receive(sender.format(), packet, arrival) {
+            self.events.push(participant.press(from, key));
         }
     }
 
@@ -102,7 +109,7 @@ impl Room {
         }
     }
 
-    /// The counts of the packets that a participant has sent.
+    /// What was measured of the packets that a participant has sent.
     #[must_use]
     pub fn quality(&self, id: ParticipantId) -> Option<Quality> {
         self.participants.get(&id).map(|participant| participant.receiver.quality())
@@ -110,22 +117,28 @@ impl Room {
 
     /// Mixes the next 20 ms, and sends one packet to each connected participant.
     pub fn tick(&mut self, mut send: impl FnMut(ParticipantId, &Packet<'_>)) {
-        let voices: Vec<_> =
-            self.participants.iter_mut().map(|(id, participant)| (*id, participant.next_voice())).collect();
-        let recorded =
-            self.recording.filter(|recording| !recording.is_paused).map(|recording| recording.participant);
-        let mut channels = [SILENCE; 2];
+        let next_voice = |(id, participant): (&ParticipantId, &mut Participant)| {
+            (*id, participant.next_voice(*id, &mut self.events))
+        };
+        let voices: Vec<_> = self.participants.iter_mut().map(next_voice).collect();
+        let mut channels = [Channel { frame: SILENCE, has_key: false }; 2];
         for (participant, (id, said)) in self.participants.values_mut().zip(&voices) {
             let Participant { listening, player, sender: Some(sender), .. } = participant else { continue };
-            let mut heard = player.tick(listening, &self.clips);
+            let sounds =
+                if participant.are_prompts_delayed { SILENCE } else { player.tick(listening, &self.clips) };
+            let mut heard = Channel { frame: sounds, has_key: false };
             for (_, voice) in voices.iter().filter(|(speaker, _)| listening.hears.contains(speaker)) {
-                mix(&mut heard, voice);
+                mix(&mut heard.frame, &voice.frame);
+                heard.has_key |= voice.has_key;
             }
-            sender.tick(&heard, |packet| send(*id, packet));
+            sender.tick(&heard.frame, |packet| send(*id, packet));
             self.events
                 .extend(player.take_ended(listening).map(|playback| Event::Played { to: *id, playback }));
-            if recorded == Some(*id) {
+            if let Some(recording) = self.recording.filter(|recording| recording.participant == *id) {
                 channels = [*said, heard];
+                if recording.is_paused || recording.skips_hold && listening.hears.is_empty() {
+                    channels.iter_mut().for_each(|channel| channel.frame = SILENCE);
+                }
             }
         }
         if let Some(recording) = self.recording {
@@ -141,14 +154,19 @@ impl Room {
 }
 
 impl Participant {
-    fn next_voice(&mut self) -> Frame {
-        let voice = self.receiver.tick();
-        if self.listening.is_secret { SILENCE } else { voice }
+    fn press(&mut self, from: ParticipantId, key: Key) -> Event {
+        self.player.note_key(&self.listening);
+        Event::Key { from, key }
     }
-}
 
-fn mix(sum: &mut Frame, voice: &Frame) {
-    for (sum, sample) in sum.iter_mut().zip(voice) {
-        *sum = sum.saturating_add(*sample);
+    /// Tones count as keys only where no events were negotiated, since a gateway may send both.
+    fn next_voice(&mut self, id: ParticipantId, events: &mut Vec<Event>) -> Channel {
+        let Voice { frame, has_key, key_of_tones } = self.receiver.tick();
+        let reads_tones =
+            |sender: &Sender| sender.format().key_payload_type.is_none() && !sender.expects_echo();
+        if let Some(key) = key_of_tones.filter(|_| self.sender.as_ref().is_some_and(reads_tones)) {
+            events.push(self.press(id, key));
+        }
+        Channel { frame: if self.listening.is_secret { SILENCE } else { frame }, has_key }
     }
 }

@@ -1,7 +1,10 @@
 //! Collects the frames of a recording into chunks of one second.
 
-use crate::{Frame, SAMPLE_RATE, g711};
+use crate::{Frame, SAMPLE_RATE, g711, samples_in};
 use std::fmt;
+
+/// When a key is noticed, its tones may have begun this much earlier. So that much audio is kept back, and erased.
+const ERASED_SAMPLES: usize = samples_in(120);
 
 /// A part of a recording, in µ-law. Both channels have the same length.
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -35,20 +38,47 @@ pub(super) struct Recorder {
     chunk: Chunk,
 }
 
+/// One tick of one channel.
+#[derive(Clone, Copy)]
+pub(super) struct Channel {
+    pub(super) frame: Frame,
+    /// Whether somebody in this channel is pressing a key.
+    pub(super) has_key: bool,
+}
+
+impl Channel {
+    fn add_to(&self, audio: &mut Vec<u8>) {
+        if self.has_key {
+            let start = audio.len().saturating_sub(ERASED_SAMPLES);
+            audio[start..].fill(g711::SILENCE);
+        }
+        audio.extend(g711::encode(&self.frame));
+    }
+}
+
 impl Recorder {
-    /// Gives the chunk if it is full. The chunk of another recording must have been flushed.
-    pub(super) fn push(&mut self, recording: u64, said: &Frame, heard: &Frame) -> Option<Chunk> {
+    /// Gives a chunk if one is full. The chunk of another recording must have been flushed.
+    pub(super) fn push(&mut self, recording: u64, said: &Channel, heard: &Channel) -> Option<Chunk> {
         if self.chunk.recording != recording {
             self.chunk = Chunk { recording, ..Chunk::default() };
         }
-        self.chunk.said.extend(g711::encode(said));
-        self.chunk.heard.extend(g711::encode(heard));
-        if self.chunk.said.len() < SAMPLE_RATE as usize { None } else { self.flush() }
+        said.add_to(&mut self.chunk.said);
+        heard.add_to(&mut self.chunk.heard);
+        let length = SAMPLE_RATE as usize;
+        (self.chunk.said.len() >= length + ERASED_SAMPLES).then(|| self.take(length))
     }
 
     pub(super) fn flush(&mut self) -> Option<Chunk> {
-        let offset = self.chunk.offset + self.chunk.said.len() as u64;
-        let next = Chunk { recording: self.chunk.recording, offset, ..Chunk::default() };
-        Some(std::mem::replace(&mut self.chunk, next)).filter(|chunk| !chunk.said.is_empty())
+        Some(self.take(self.chunk.said.len())).filter(|chunk| !chunk.said.is_empty())
+    }
+
+    fn take(&mut self, length: usize) -> Chunk {
+        let rest = Chunk {
+            recording: self.chunk.recording,
+            offset: self.chunk.offset + length as u64,
+            said: self.chunk.said.split_off(length),
+            heard: self.chunk.heard.split_off(length),
+        };
+        std::mem::replace(&mut self.chunk, rest)
     }
 }

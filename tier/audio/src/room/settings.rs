@@ -69,6 +69,9 @@ pub struct Recording {
     pub participant: ParticipantId,
     /// A pause writes silence.
     pub is_paused: bool,
+    /// Whether it also writes silence while the participant hears nobody, as on hold.
+    #[serde(default)]
+    pub skips_hold: bool,
 }
 
 impl Settings {

@@ -22,7 +22,6 @@ const TOLERATED_EXCESS: i64 = 4 * FRAME;
 const QUIET_LEVEL: u32 = 200;
 
 pub(super) struct JitterBuffer {
-    ssrc: u32,
     codec: Codec,
     decoder: Decoder,
     /// The newest packet's timestamp, and the same counted from the first packet without wrapping.
@@ -45,7 +44,6 @@ pub(super) struct JitterBuffer {
 impl JitterBuffer {
     pub(super) fn new(codec: Codec, first: &Packet<'_>) -> Self {
         Self {
-            ssrc: first.ssrc,
             codec,
             decoder: Decoder::new(codec),
             newest_timestamp: first.timestamp,
@@ -63,7 +61,7 @@ impl JitterBuffer {
     /// False if the packet starts another stream, as after a transfer at the carrier.
     pub(super) fn is_continued_by(&self, codec: Codec, packet: &Packet<'_>, order: Order) -> bool {
         let has_gone_back = order == Order::Newest && self.time_of(packet) < self.newest_time;
-        packet.ssrc == self.ssrc && codec == self.codec && !has_gone_back
+        codec == self.codec && !has_gone_back
     }
 
     fn time_of(&self, packet: &Packet<'_>) -> i64 {

@@ -3,11 +3,13 @@
 mod jitter_buffer;
 mod key_events;
 mod packet;
+mod quality;
 mod receiver;
 mod sender;
 mod sequence;
+mod source;
 
 pub use packet::Packet;
-pub use receiver::Quality;
-pub(crate) use receiver::Receiver;
+pub use quality::{Counts, Quality, Reception};
+pub(crate) use receiver::{Receiver, Voice};
 pub(crate) use sender::Sender;

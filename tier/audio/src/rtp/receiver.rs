@@ -1,75 +1,94 @@
 //! The stream that a participant sends us.
 
 use super::Packet;
-use super::jitter_buffer::JitterBuffer;
 use super::key_events::KeyDetector;
-use super::sequence::{Order, Sequence};
-use crate::{Codec, Format, Frame, Key, SILENCE, samples_in};
+use super::quality::{Counts, Quality};
+use super::source::Source;
+use crate::key_tones::ToneDetector;
+use crate::{Codec, Format, Frame, Key, SILENCE, mix};
+use std::time::Duration;
 
 /// The static payload types (RFC 3551, section 6).
 const PCMU: u8 = 0;
 const PCMA: u8 = 8;
-const PAYLOAD_MAX: usize = 1_500;
+const COMFORT_NOISE: u8 = 13;
+/// Nothing tells which of two sources is the wanted one, so both are played. Keys may have a source of their own.
+const SOURCES_MAX: usize = 3;
+/// A marker after so long without packets starts the speech after a pause (RFC 3551, section 4.1).
+const PAUSE_TICKS: u32 = 10;
 
-/// The counts of a participant's packets since it joined.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Quality {
-    /// Duplicates are not counted.
-    pub received: u64,
-    /// The gaps in its sequence numbers. This falls again when a missing packet arrives.
-    pub lost: u64,
-    /// Those that were received too late to be played.
-    pub late: u64,
-    /// The audio that waits in the jitter buffer now.
-    pub delay_ms: u32,
+/// One tick of a participant's audio.
+pub(crate) struct Voice {
+    /// It is silent during a key press.
+    pub(crate) frame: Frame,
+    /// Whether a key is being pressed. The start of its tones may have been in the previous frames.
+    pub(crate) has_key: bool,
+    /// A press that was recognised by its tones.
+    pub(crate) key_of_tones: Option<Key>,
 }
 
 #[derive(Default)]
 pub(crate) struct Receiver {
-    sequence: Sequence,
-    keys: KeyDetector,
-    buffer: Option<JitterBuffer>,
-    late: u64,
+    sources: Vec<Source>,
+    /// Of the sources that were replaced.
+    former_counts: Counts,
+    events: KeyDetector,
+    tones: ToneDetector,
+    suppresses_silence: bool,
 }
 
 impl Receiver {
     /// Gives a key if the packet is the first of its press.
-    pub(crate) fn receive(&mut self, format: Format, packet: &Packet<'_>) -> Option<Key> {
-        let order = self.sequence.note(packet.ssrc, packet.sequence);
+    pub(crate) fn receive(&mut self, format: Format, packet: &Packet<'_>, arrival: Duration) -> Option<Key> {
+        let is_event = Some(packet.payload_type) == format.key_payload_type;
         let codec = match packet.payload_type {
-            kind if Some(kind) == format.key_payload_type => return self.keys.receive(packet),
-            kind if kind == format.payload_type => format.codec,
-            PCMU => Codec::Pcmu,
-            PCMA => Codec::Pcma,
-            _ => return None,
+            _ if is_event => None,
+            kind if kind == format.payload_type => Some(format.codec),
+            PCMU => Some(Codec::Pcmu),
+            PCMA => Some(Codec::Pcma),
+            _ => None,
         };
-        if order != Order::Duplicate && (1..=PAYLOAD_MAX).contains(&packet.payload.len()) {
-            self.buffer.take_if(|buffer| !buffer.is_continued_by(codec, packet, order));
-            let buffer = self.buffer.get_or_insert_with(|| JitterBuffer::new(codec, packet));
-            self.late += u64::from(!buffer.insert(packet));
-        }
-        None
+        let source = self.source(packet.ssrc);
+        let ends_pause = codec.is_some() && packet.marker && source.idle_ticks >= PAUSE_TICKS;
+        source.receive(codec, packet, arrival);
+        self.suppresses_silence |= ends_pause || packet.payload_type == COMFORT_NOISE;
+        if is_event { self.events.receive(packet) } else { None }
     }
 
-    /// The next frame. It is silent around a key press, since gateways often leave some of its tones in the audio.
-    pub(crate) fn tick(&mut self) -> Frame {
-        self.keys.tick();
-        let frame = self.buffer.as_mut().map_or(SILENCE, JitterBuffer::tick);
-        if self.keys.may_hear_tones() { SILENCE } else { frame }
+    /// Moves a source to the end of the list, and adds it if it is new.
+    fn source(&mut self, ssrc: u32) -> &mut Source {
+        match self.sources.iter().position(|source| source.ssrc == ssrc) {
+            Some(place) => self.sources[place..].rotate_left(1),
+            None => self.sources.push(Source::new(ssrc)),
+        }
+        if self.sources.len() > SOURCES_MAX {
+            self.former_counts = self.former_counts + self.sources.remove(0).counts();
+        }
+        self.sources.last_mut().expect("it was just added")
+    }
+
+    pub(crate) fn tick(&mut self) -> Voice {
+        self.events.tick();
+        let mut frame = SILENCE;
+        for source in &mut self.sources {
+            mix(&mut frame, &source.tick());
+        }
+        let key_of_tones = self.tones.listen(&frame);
+        // Gateways often leave some of a key's tones in the audio, also when they send its events.
+        let has_key = self.tones.hears_key() || self.events.may_hear_tones();
+        Voice { frame: if has_key { SILENCE } else { frame }, has_key, key_of_tones }
     }
 
     /// Forgets the audio that has arrived and was not played yet.
     pub(crate) fn discard_audio(&mut self) {
-        self.buffer = None;
+        self.sources.iter_mut().for_each(Source::discard_audio);
     }
 
     pub(crate) fn quality(&self) -> Quality {
-        let delay = self.buffer.as_ref().map_or(0, JitterBuffer::delay);
         Quality {
-            received: self.sequence.received,
-            lost: self.sequence.lost,
-            late: self.late,
-            delay_ms: (delay as usize / samples_in(1)) as u32,
+            counts: self.sources.iter().fold(self.former_counts, |sum, source| sum + source.counts()),
+            reception: self.sources.last().map(Source::reception),
+            suppresses_silence: self.suppresses_silence,
         }
     }
 }

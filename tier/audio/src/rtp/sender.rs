@@ -11,6 +11,8 @@ const PRESSED_TICKS: u32 = 6;
 const EVENT_TICKS: u32 = PRESSED_TICKS + 2;
 /// With the pause before the next key.
 const KEY_TICKS: u32 = 11;
+/// The echo of a key that we have sent may arrive so much later.
+const ECHO_TICKS: u32 = 25;
 const WAITING_KEYS_MAX: usize = 64;
 
 pub(crate) struct Sender {
@@ -23,6 +25,7 @@ pub(crate) struct Sender {
     keys: VecDeque<Key>,
     /// The ticks since the first of `keys` was pressed.
     key_ticks: u32,
+    echo_ticks_left: u32,
 }
 
 impl Sender {
@@ -37,6 +40,7 @@ impl Sender {
             has_started: false,
             keys: VecDeque::new(),
             key_ticks: 0,
+            echo_ticks_left: 0,
         }
     }
 
@@ -53,6 +57,11 @@ impl Sender {
 
     pub(crate) fn press(&mut self, keys: &[Key]) {
         self.keys.extend(keys.iter().take(WAITING_KEYS_MAX - self.keys.len()));
+    }
+
+    /// Whether tones from the participant may be the echo of our own keys.
+    pub(crate) fn expects_echo(&self) -> bool {
+        self.echo_ticks_left > 0
     }
 
     /// Sends one packet: the frame, or a part of a key press in its place.
@@ -89,7 +98,9 @@ impl Sender {
 
     /// The key that is being sent, with the ticks since its start.
     fn advance_key(&mut self) -> Option<(Key, u32)> {
+        self.echo_ticks_left = self.echo_ticks_left.saturating_sub(1);
         let current = (*self.keys.front()?, self.key_ticks);
+        self.echo_ticks_left = ECHO_TICKS;
         self.key_ticks += 1;
         if self.key_ticks == KEY_TICKS {
             self.key_ticks = 0;

@@ -1,4 +1,4 @@
-//! Follows a stream's sequence numbers, to recognise duplicates and to count losses.
+//! Follows a source's sequence numbers, to recognise duplicates and to count losses.
 
 /// After a larger step forwards, the sender has started to count anew (RFC 3550, appendix A.1).
 const GAP_MAX: u16 = 3_000;
@@ -14,8 +14,8 @@ pub(super) enum Order {
 
 #[derive(Default)]
 pub(super) struct Sequence {
-    ssrc: Option<u32>,
-    newest: u16,
+    /// The newest number, with a count of its wraps in the upper half.
+    pub(super) highest: u32,
     /// Bit `n` is set if the packet `n` before the newest has arrived.
     arrived: u64,
     pub(super) received: u64,
@@ -23,20 +23,21 @@ pub(super) struct Sequence {
 }
 
 impl Sequence {
-    pub(super) fn note(&mut self, ssrc: u32, number: u16) -> Order {
-        let is_same_stream = self.ssrc.replace(ssrc) == Some(ssrc);
-        let behind = self.newest.wrapping_sub(number);
-        if is_same_stream && behind < WINDOW {
+    pub(super) fn note(&mut self, number: u16) -> Order {
+        let has_started = self.received > 0;
+        let behind = (self.highest as u16).wrapping_sub(number);
+        if has_started && behind < WINDOW {
             return self.note_earlier(1 << behind);
         }
-        let ahead = number.wrapping_sub(self.newest);
-        if is_same_stream && ahead <= GAP_MAX {
+        let ahead = behind.wrapping_neg();
+        if has_started && ahead <= GAP_MAX {
             self.arrived = self.arrived.unbounded_shl(ahead.into()) | 1;
             self.lost += u64::from(ahead - 1);
+            self.highest = self.highest.wrapping_add(ahead.into());
         } else {
             self.arrived = 1;
+            self.highest = number.into();
         }
-        self.newest = number;
         self.received += 1;
         Order::Newest
     }

@@ -35,7 +35,7 @@ impl Call {
                 let id = ParticipantId(phone as u64);
                 let payload = self.encoders[phone].encode(&tone(PITCHES[phone], tick));
                 self.room.connect(id, format, tick as u64);
-                self.room.receive(id, &packet(format.payload_type, tick, time(phone), &payload));
+                receive(&mut self.room, id, &packet(format.payload_type, tick, time(phone), &payload));
             }
             self.room.tick(|id, sent| {
                 let phone = id.0 as usize;
@@ -81,7 +81,7 @@ fn each_phone_hears_exactly_those_that_the_settings_name() {
 
 #[test]
 fn a_recording_has_the_customers_side_and_is_silent_in_a_pause() {
-    let recording = Recording { id: 9, participant: CALLER, is_paused: false };
+    let recording = Recording { id: 9, participant: CALLER, is_paused: false, skips_hold: false };
     let whisper = hearing([&[1], &[0, 2], &[0, 1], &[]]);
     let mut call = Call::new();
     for (is_paused, ticks) in [(false, 50), (true, 50), (false, 20)] {
@@ -107,7 +107,7 @@ fn a_recording_has_the_customers_side_and_is_silent_in_a_pause() {
 
 #[test]
 fn no_sample_of_a_secret_is_heard_or_recorded() {
-    let recording = Some(Recording { id: 9, participant: CALLER, is_paused: false });
+    let recording = Some(Recording { id: 9, participant: CALLER, is_paused: false, skips_hold: false });
     let open = Settings { recording, ..hearing([&[], &[0], &[], &[]]) };
     let mut secret = open.clone();
     secret.participants.insert(CALLER, Listening { is_secret: true, ..Listening::default() });
@@ -115,8 +115,21 @@ fn no_sample_of_a_secret_is_heard_or_recorded() {
     assert_eq!(speakers(&call.run(&secret, 49)[1]), []);
     // The last frame of the secret is still in the jitter buffer.
     assert_eq!(speakers(&call.run(&open, 1)[1]), []);
+    assert_eq!(speakers(&call.run(&open, 6)[1]), [0]);
     assert_eq!(call.take_chunks()[0].said, [g711::SILENCE; 8_000]);
-    assert_eq!(speakers(&call.run(&open, 5)[1]), [0]);
+}
+
+#[test]
+fn a_recording_can_leave_out_what_is_said_on_hold() {
+    for (skips_hold, expected) in [(true, vec![]), (false, vec![0])] {
+        let recording = Some(Recording { id: 9, participant: CALLER, is_paused: false, skips_hold });
+        let mut call = Call::new();
+        call.run(&Settings { recording, ..hearing([&[1], &[0], &[], &[]]) }, 50);
+        call.run(&Settings { recording, ..hearing([&[], &[2], &[1], &[]]) }, 60);
+        let said: Vec<_> =
+            call.take_chunks().iter().map(|chunk| speakers(&g711::decode(&chunk.said))).collect();
+        assert_eq!(said, [vec![0], expected]);
+    }
 }
 
 #[test]
@@ -145,7 +158,7 @@ fn a_key_ends_only_a_prompt_that_allows_it() {
         let settings = caller_alone(Listening { prompt, ..Listening::default() });
         let mut call = Call::new();
         call.run(&settings, 1);
-        call.room.receive(CALLER, &packet(KEYS, 1, 0, &[1, 0, 0, 0]));
+        receive(&mut call.room, CALLER, &packet(KEYS, 1, 0, &[1, 0, 0, 0]));
         assert_eq!(call.run(&settings, 1)[0] == [0; 160], stops_at_key);
         assert_eq!(
             call.room.take_events().contains(&Event::Played { to: CALLER, playback: 3 }),

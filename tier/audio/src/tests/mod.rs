@@ -1,12 +1,16 @@
+mod compression;
 mod files;
+mod keys;
 mod mixing;
 mod network;
 mod packets;
 
 use crate::room::{Event, Listening, ParticipantId, Room, Settings};
 use crate::rtp::Packet;
-use crate::{Codec, FRAME_SAMPLES, Format, Frame, SAMPLE_RATE};
+use crate::{Codec, FRAME_SAMPLES, FRAME_TIME, Format, Frame, SAMPLE_RATE};
 use std::f64::consts::TAU;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 const KEYS: u8 = 101;
 const PCMU: Format = Format { codec: Codec::Pcmu, payload_type: 0, key_payload_type: Some(KEYS) };
@@ -41,6 +45,29 @@ fn packet(payload_type: u8, sequence: usize, time: usize, payload: &[u8]) -> Pac
     let sequence = (sequence as u16).wrapping_sub(7);
     let timestamp = (time as u32).wrapping_sub(2_000);
     Packet { marker: false, payload_type, sequence, timestamp, ssrc: 1, payload }
+}
+
+/// For tests in which the time of arrival does not matter.
+fn receive(room: &mut Room, from: ParticipantId, packet: &Packet<'_>) {
+    room.receive(from, packet, Duration::ZERO);
+}
+
+/// The names and samples of Asterisk's prompts in two languages, and of its music on hold.
+fn recorded_speech_and_music() -> Option<impl Iterator<Item = (String, Vec<i16>)>> {
+    fn files_in(folder: &Path) -> Option<Vec<PathBuf>> {
+        let paths = std::fs::read_dir(folder).ok()?.map(|entry| entry.unwrap().path());
+        Some(paths.flat_map(|path| files_in(&path).unwrap_or_else(|| vec![path])).collect())
+    }
+    let folders = ["sounds/en_US_f_Allison", "sounds/es_MX_f_Allison", "moh"];
+    let files: Option<Vec<_>> =
+        folders.iter().map(|folder| files_in(&Path::new("/usr/share/asterisk").join(folder))).collect();
+    if files.is_none() {
+        println!("skipped: Asterisk's prompts and music are not installed");
+    }
+    let read = |path: PathBuf| {
+        Some((path.display().to_string(), crate::wav::read(&std::fs::read(&path).unwrap()).ok()?))
+    };
+    Some(files?.into_iter().flatten().filter_map(read))
 }
 
 fn caller_alone(listening: Listening) -> Settings {

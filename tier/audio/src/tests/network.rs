@@ -8,22 +8,25 @@ use std::collections::BTreeMap;
 
 /// Datagrams by the millisecond of their arrival.
 #[derive(Default)]
-struct Network(BTreeMap<usize, Vec<Vec<u8>>>);
+pub(super) struct Network(BTreeMap<usize, Vec<Vec<u8>>>);
 
 impl Network {
-    fn deliver_at(&mut self, millisecond: usize, packet: &Packet<'_>) {
+    pub(super) fn deliver_at(&mut self, millisecond: usize, packet: &Packet<'_>) {
         let mut datagram = Vec::new();
         packet.write(&mut datagram);
         self.0.entry(millisecond).or_default().push(datagram);
     }
 
     /// Runs until the last arrival and for some more ticks. Returns the room and the echo.
-    fn run(&self, more_ticks: usize) -> (Room, Vec<u8>) {
+    pub(super) fn run(&self, more_ticks: usize) -> (Room, Vec<u8>) {
         let mut room = echo_room(PCMU);
         let mut echo = Vec::new();
         for tick in 0..=self.0.keys().last().unwrap() / 20 + more_ticks {
-            for datagram in self.0.range(tick * 20..tick * 20 + 20).flat_map(|(_, datagrams)| datagrams) {
-                room.receive(CALLER, &Packet::parse(datagram).unwrap());
+            for (millisecond, datagrams) in self.0.range(tick * 20..tick * 20 + 20) {
+                for datagram in datagrams {
+                    let arrival = Duration::from_millis(*millisecond as u64);
+                    room.receive(CALLER, &Packet::parse(datagram).unwrap(), arrival);
+                }
             }
             room.tick(|_, sent| echo.extend(sent.payload));
         }
@@ -76,7 +79,7 @@ fn the_delay_adapts_to_jitter_so_that_few_packets_are_late() {
             }
         }
         let (room, echo) = network.run(6);
-        let quality = room.quality(CALLER).unwrap();
+        let quality = room.quality(CALLER).unwrap().counts;
         assert_eq!((quality.received, quality.lost), (1_000 - lost as u64, lost as u64), "seed {seed}");
         assert!(quality.late <= 5, "seed {seed}: {quality:?}");
         assert_eq!(frames_played(&source, &echo) as u64, quality.received - quality.late, "seed {seed}");
@@ -110,9 +113,46 @@ fn audio_goes_on_with_a_short_delay_after_the_sender_misbehaves() {
         }
         let (room, echo) = network.run(0);
         let quality = room.quality(CALLER).unwrap();
-        assert!(quality.delay_ms <= 140 && quality.lost == 0, "{name}: {quality:?}");
+        assert!(
+            quality.reception.unwrap().delay_ms <= 140 && quality.counts.lost == 0,
+            "{name}: {quality:?}"
+        );
         assert!(frames_played(&source, &echo) >= played_min, "{name}");
     }
+}
+
+#[test]
+fn two_sources_on_one_port_are_both_heard() {
+    let mut network = Network::default();
+    for tick in 0..100 {
+        for (ssrc, hertz) in [(1, 400), (2, 1_100)] {
+            let payload = g711::encode(&tone(hertz, tick));
+            let packet = packet(0, tick + 9_000 * ssrc, tick * 160 + 70_000 * ssrc, &payload);
+            network.deliver_at(tick * 20, &Packet { ssrc: ssrc as u32, ..packet });
+        }
+    }
+    let (room, echo) = network.run(0);
+    assert!([400, 1_100].iter().all(|hertz| strength(&g711::decode(&echo), *hertz) > 0.9));
+    assert_eq!(room.quality(CALLER).unwrap().counts.lost, 0);
+}
+
+#[test]
+fn jitter_is_the_mean_change_of_the_time_in_transit_and_a_pause_is_none() {
+    let mut network = Network::default();
+    for index in 0..400 {
+        let pause = if index < 200 { 0 } else { 25 };
+        let packet = packet(0, index, (index + pause) * 160, &[0; 160]);
+        network.deliver_at((index + pause) * 20 + index % 2 * 7, &Packet { marker: index == 200, ..packet });
+        if index == 199 {
+            assert!(!network.run(0).0.quality(CALLER).unwrap().suppresses_silence);
+        }
+    }
+    let quality = network.run(0).0.quality(CALLER).unwrap();
+    assert_eq!(quality.counts.jitter_sum / quality.counts.jitter_packets as u32, Duration::from_millis(7));
+    let reception = quality.reception.unwrap();
+    assert_eq!((reception.jitter.as_secs_f64() * 1_000.0).round(), 7.0);
+    assert_eq!(reception.highest_sequence, (1 << 16) + 392);
+    assert!(quality.suppresses_silence);
 }
 
 #[test]
@@ -157,7 +197,7 @@ fn a_flood_of_keys_is_limited_and_their_tones_are_not_passed_on() {
     let mut network = Network::default();
     network.deliver_at(0, &packet(0, 0, 0, &noise(1)));
     for index in 1..1_000 {
-        network.deliver_at(20, &packet(KEYS, index, index, &[5, 0x80, 0, 160]));
+        network.deliver_at(20, &Packet { marker: true, ..packet(KEYS, index, index, &[5, 0x80, 0, 160]) });
     }
     let (mut room, echo) = network.run(20);
     assert_eq!(take_keys(&mut room).len(), 16);
