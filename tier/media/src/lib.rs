@@ -7,11 +7,13 @@ mod client;
 mod protocol;
 mod server;
 mod state;
+mod turn;
 
 pub use client::{Acknowledger, Deployment, RemoteServers, Room, Servers};
 pub use protocol::secret::Secret;
 pub use server::{PortRange, Server, ServerSettings};
-pub use state::{Connection, Endpoints, Error, RoomAddress, RoomEvent, RoomState};
+pub use state::{Connection, Endpoints, Error, Measurement, MissingAudio, RoomAddress, RoomEvent, RoomState};
+pub use turn::{TurnCredentials, TurnServers, TurnUrl};
 
 use ring::rand::{SecureRandom, SystemRandom};
 use std::sync::{Mutex, MutexGuard, PoisonError};

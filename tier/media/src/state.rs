@@ -89,14 +89,60 @@ pub enum RoomEvent {
     Connected(ParticipantId),
     /// A browser has closed its connection, or has sent nothing for eight seconds. It may come back.
     Disconnected(ParticipantId),
-    /// A participant that has not put us on hold has sent nothing for a minute.
-    TimedOut(ParticipantId),
+    /// A phone has sent no audio for a second, or a browser's audio has stopped. `Connected` ends this.
+    AudioMissing {
+        /// The phone or browser.
+        from: ParticipantId,
+        /// What the server knows of the reason.
+        cause: MissingAudio,
+    },
+    /// A participant has left, or the room was closed.
+    Measured {
+        /// The participant.
+        of: ParticipantId,
+        /// Its whole time in this room.
+        measurement: Measurement,
+    },
     /// The server is about to stop. The room still works: move the call to a new room, then close this one.
     Draining,
     /// The server is gone or frozen. Move the call to a new room. This is the last event.
     Lost,
     /// A successor has attached to the room. Leave the call to it. This is the last event.
     TakenOver,
+}
+
+/// Why a participant's audio does not arrive.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum MissingAudio {
+    /// No packet has come yet.
+    NeverArrived,
+    /// The packets have stopped.
+    Stopped,
+    /// The same from a peer that sends none while nobody speaks.
+    Pause,
+    /// The packets come from this address, which is not the negotiated one.
+    OtherAddress(SocketAddr),
+    /// The packets cannot be decrypted.
+    WrongKey,
+}
+
+/// The quality of the network between the server and a participant.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Measurement {
+    /// The participant's packets that were played.
+    pub received: u64,
+    /// Those that were lost, or came too late.
+    pub lost: u64,
+    /// Their mean jitter.
+    pub jitter_ms: u32,
+    /// Our packets.
+    pub sent: u64,
+    /// Those that the participant has reported as lost. `None` without RTCP.
+    pub sent_lost: Option<u64>,
+    /// The mean round trip. `None` without RTCP.
+    pub round_trip_ms: Option<u32>,
 }
 
 /// Why a request has failed.

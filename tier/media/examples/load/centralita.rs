@@ -67,8 +67,12 @@ fn state(phones: &[Phone; 2], is_recorded: bool) -> Result<RoomState> {
         state.connections.insert(ParticipantId(id), Connection::Rtp { remote });
         state.settings.participants.insert(ParticipantId(id), listening);
     }
-    state.settings.recording =
-        is_recorded.then_some(Recording { id: 1, participant: ParticipantId(0), is_paused: false });
+    state.settings.recording = is_recorded.then_some(Recording {
+        id: 1,
+        participant: ParticipantId(0),
+        is_paused: false,
+        skips_hold: true,
+    });
     Ok(state)
 }
 

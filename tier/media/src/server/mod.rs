@@ -5,6 +5,7 @@ mod metrics;
 mod outbox;
 mod resources;
 mod room;
+mod round_trips;
 mod rtp;
 mod session;
 mod settings;

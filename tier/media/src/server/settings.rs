@@ -13,7 +13,7 @@ pub struct ServerSettings {
     pub rtp_public_address: Option<IpAddr>,
     /// A further address at which browsers reach the server.
     pub webrtc_public_address: Option<IpAddr>,
-    /// Each phone or trunk in a call takes one even port.
+    /// Each phone or trunk in a call takes one even port, and the next for RTCP.
     pub rtp_ports: PortRange,
     /// The UDP and TCP port of all browsers. `None` is the usual one, or any if an embedded server finds that taken.
     pub webrtc_port: Option<u16>,
@@ -77,7 +77,11 @@ pub struct PortRange {
 }
 
 impl PortRange {
-    /// Peers send RTCP to the odd ports, so those stay unused.
+    pub(super) fn contains(self, port: u16) -> bool {
+        (self.first..=self.last).contains(&port)
+    }
+
+    /// The ports for audio. The odd ones are for RTCP.
     pub(super) fn even_ports(self) -> impl Iterator<Item = u16> {
         (self.first..=self.last).filter(|port| port.is_multiple_of(2))
     }

@@ -8,7 +8,7 @@ use media::{Error, RoomEvent, RoomState, ServerSettings};
 use std::time::Duration;
 use tokio::net::{TcpListener, TcpStream};
 
-const RECORDING: Recording = Recording { id: 7, participant: CUSTOMER, is_paused: false };
+const RECORDING: Recording = Recording { id: 7, participant: CUSTOMER, is_paused: false, skips_hold: false };
 
 fn chunk(event: RoomEvent) -> Option<Chunk> {
     if let RoomEvent::Recorded(chunk) = event { Some(chunk) } else { None }

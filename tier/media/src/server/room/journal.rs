@@ -40,10 +40,8 @@ impl Journal {
         self.dismiss(RoomEvent::TakenOver);
         self.controller = Some(controller);
         self.sent_through = 0;
-        // The other events describe a state, and the room tells the present one.
-        self.events.retain(|(_, event)| {
-            matches!(event, RoomEvent::Key { .. } | RoomEvent::Played { .. } | RoomEvent::Recorded(_))
-        });
+        // The room tells the present state.
+        self.events.retain(|(_, event)| !describes_state(event));
     }
 
     pub(in crate::server) fn detach(&mut self) {
@@ -67,6 +65,9 @@ impl Journal {
 
     /// If there is no space, the oldest event of the same kind is dropped.
     pub(super) fn push(&mut self, event: RoomEvent, resources: &Resources) {
+        if describes_state(&event) && !self.has_controller() {
+            return;
+        }
         let has_space = if is_chunk(&event) {
             self.reserve_chunk(resources)
         } else {
@@ -124,4 +125,9 @@ impl Journal {
 
 fn is_chunk(event: &RoomEvent) -> bool {
     matches!(event, RoomEvent::Recorded(_))
+}
+
+/// Such an event is of no use to a successor, and must not take the place of a key.
+fn describes_state(event: &RoomEvent) -> bool {
+    !matches!(event, RoomEvent::Key { .. } | RoomEvent::Played { .. } | RoomEvent::Recorded(_))
 }

@@ -83,6 +83,7 @@ impl Room {
         if settings.participants.len() > PARTICIPANTS_MAX {
             return Err(Error::TooLarge);
         }
+        self.measure_those_who_leave(&state);
         self.mixer.apply(settings);
         self.state = state;
         self.update_connections();
@@ -119,6 +120,9 @@ impl Room {
                 participant.send(packet, tick);
             }
         });
+        for participant in self.participants.values_mut().filter(|_| !is_deserted) {
+            participant.exchange_reports(&self.mixer, tick);
+        }
         self.collect_events();
         if tick.is_draining && !self.has_told_draining {
             self.has_told_draining = true;
@@ -132,6 +136,7 @@ impl Room {
     }
 
     pub(super) fn close(&mut self) {
+        self.measure_those_who_leave(&RoomState::default());
         self.mixer.apply(Settings::default());
         self.collect_events();
         self.journal.send();
@@ -144,6 +149,13 @@ impl Room {
         self.journal.send();
         self.journal.dismiss(RoomEvent::Lost);
         self.resources.metrics.room_ended(reason);
+    }
+
+    fn measure_those_who_leave(&mut self, next: &RoomState) {
+        let leaving = self.participants.iter().filter(|(id, _)| !next.connections.contains_key(id));
+        for event in leaving.filter_map(|(_, participant)| participant.measured(&self.mixer)) {
+            self.journal.push(event, &self.resources);
+        }
     }
 
     fn update_connections(&mut self) {

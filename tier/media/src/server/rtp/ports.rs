@@ -9,6 +9,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 /// Only the system knows which ports are free, so several servers on one machine can share a range.
 pub(in crate::server) struct Ports {
     address: IpAddr,
+    range: PortRange,
     numbers: Vec<u16>,
     /// Ports are used in turn, so that the late packets of one call do not reach the next.
     next: AtomicUsize,
@@ -17,7 +18,7 @@ pub(in crate::server) struct Ports {
 impl Ports {
     pub(in crate::server) fn new(address: IpAddr, range: PortRange) -> Self {
         let start = u16::from_le_bytes(crate::random_bytes());
-        Self { address, numbers: range.even_ports().collect(), next: AtomicUsize::new(start.into()) }
+        Self { address, range, numbers: range.even_ports().collect(), next: AtomicUsize::new(start.into()) }
     }
 
     pub(super) fn open(&self) -> io::Result<UdpSocket> {
@@ -29,5 +30,11 @@ impl Ports {
             }
         }
         Err(io::Error::other("all ports of media_rtp_ports are in use"))
+    }
+
+    /// The odd port for the RTCP of an even one.
+    pub(super) fn open_after(&self, port: u16) -> Option<UdpSocket> {
+        let next = Some(port + 1).filter(|next| self.range.contains(*next))?;
+        udp::open(SocketAddr::new(self.address, next)).ok()
     }
 }

@@ -30,6 +30,11 @@ impl Encryption {
         self.context.encrypt_rtp_in_place(refill(&mut self.buffer, packet)).ok()?;
         Some(&self.buffer)
     }
+
+    pub(super) fn encrypt_report(&mut self, report: &[u8]) -> Option<&[u8]> {
+        self.context.encrypt_rtcp_in_place(refill(&mut self.buffer, report)).ok()?;
+        Some(&self.buffer)
+    }
 }
 
 pub(super) struct Decryption {
@@ -53,6 +58,11 @@ impl Decryption {
             None => self.join_stream(ssrc, packet)?,
         }
         Some(&self.buffer)
+    }
+
+    /// Reports are rare, and a replayed one does no harm, so nothing is remembered of them.
+    pub(super) fn decrypt_report(&self, report: &[u8]) -> Option<BytesMut> {
+        context(self.key).decrypt_rtcp(report).ok()
     }
 
     /// A phone continues its stream when the call moves to another server. No packet says how often its sequence has

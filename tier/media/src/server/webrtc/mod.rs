@@ -8,17 +8,21 @@ mod tcp;
 pub(super) use port::{DEFAULT_PORT, Port};
 
 use super::metrics::Counts;
+use super::round_trips::RoundTrips;
 use super::tick::{DATAGRAMS_MAX, Tick};
 use crate::lock;
+use crate::state::Measurement;
 use audio::Format;
 use audio::rtp::Packet;
 use negotiation::Session;
 use routes::{Datagram, Source};
 use std::panic::catch_unwind;
 use std::sync::Arc;
+use std::time::Duration;
 use str0m::media::Mid;
 use str0m::net::Receive;
 use str0m::rtp::{RtpPacket, RtpWrite};
+use str0m::stats::MediaEgressStats;
 use str0m::{Event, Input, Output, Rtc};
 use tokio::sync::mpsc;
 
@@ -36,7 +40,13 @@ pub(super) struct Peer {
     user_name: String,
     inbox: mpsc::Receiver<Datagram>,
     sources: Vec<Source>,
-    received: Vec<RtpPacket>,
+    /// With their times of arrival.
+    received: Vec<(RtpPacket, Duration)>,
+    /// That of the last datagram.
+    arrival: Duration,
+    /// What the browser has reported of our stream.
+    reported: Measurement,
+    round_trips: RoundTrips,
     /// The mixer's sequence can wrap at any time, whereas SRTP needs a new connection to start in the first cycle.
     sequence: u64,
     is_connected: bool,
@@ -65,6 +75,9 @@ impl Peer {
             inbox,
             sources: Vec::new(),
             received: Vec::new(),
+            arrival: Duration::ZERO,
+            reported: Measurement::default(),
+            round_trips: RoundTrips::default(),
             sequence: crate::random_number() % (1 << 15),
             is_connected: false,
             was_heard: false,
@@ -77,13 +90,18 @@ impl Peer {
     }
 
     /// Returns whether the browser has sent anything.
-    pub(super) fn receive(&mut self, tick: &mut Tick<'_>, deliver: &mut impl FnMut(&Packet<'_>)) -> bool {
+    pub(super) fn receive(
+        &mut self,
+        tick: &mut Tick<'_>,
+        deliver: &mut impl FnMut(&Packet<'_>, Duration),
+    ) -> bool {
         if !self.is_connected {
             // Later, sending a packet moves the clock.
             self.handle(Input::Timeout(tick.now), tick.counts);
         }
         for _ in 0..DATAGRAMS_MAX {
-            let Ok(Datagram { source, bytes }) = self.inbox.try_recv() else { break };
+            let Ok(Datagram { source, bytes, arrival }) = self.inbox.try_recv() else { break };
+            self.arrival = arrival;
             let is_within_limit = self.sources.len() < SOURCES_MAX || self.sources.contains(&source);
             let (protocol, address) = source;
             let input = Receive::new(protocol, address, self.port.local, &bytes)
@@ -96,17 +114,18 @@ impl Peer {
                 break;
             }
         }
-        for RtpPacket { header, payload, .. } in self.received.drain(..) {
+        for (RtpPacket { header, payload, .. }, arrival) in self.received.drain(..) {
             self.was_heard = true;
             tick.counts.received += 1;
-            deliver(&Packet {
+            let packet = Packet {
                 marker: header.marker,
                 payload_type: *header.payload_type,
                 sequence: header.sequence_number,
                 timestamp: header.timestamp,
                 ssrc: *header.ssrc,
                 payload: &payload,
-            });
+            };
+            deliver(&packet, arrival);
         }
         std::mem::take(&mut self.was_heard)
     }
@@ -156,7 +175,8 @@ impl Peer {
                 }
                 Ok(Output::Event(Event::Connected)) => self.is_connected = true,
                 Ok(Output::Event(Event::Closed)) => self.is_connected = false,
-                Ok(Output::Event(Event::RtpPacket(packet))) => self.received.push(packet),
+                Ok(Output::Event(Event::RtpPacket(packet))) => self.received.push((packet, self.arrival)),
+                Ok(Output::Event(Event::MediaEgressStats(statistics))) => self.note(&statistics),
                 Ok(Output::Event(_)) => {}
                 Err(error) => {
                     tracing::debug!(%error, "a browser's connection has failed");
@@ -164,6 +184,19 @@ impl Peer {
                 }
             }
         }
+    }
+
+    fn note(&mut self, statistics: &MediaEgressStats) {
+        self.reported.sent = statistics.packets;
+        self.reported.sent_lost =
+            statistics.remote.as_ref().map(|remote| remote.packets_lost.min(statistics.packets));
+        if let Some(round_trip) = statistics.rtt {
+            self.round_trips.add(round_trip);
+        }
+    }
+
+    pub(super) fn measurement(&self) -> Measurement {
+        Measurement { round_trip_ms: self.round_trips.mean_ms(), ..self.reported }
     }
 
     fn trust(&mut self, source: Source) {

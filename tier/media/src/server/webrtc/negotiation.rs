@@ -12,6 +12,8 @@ use str0m::{Candidate, Rtc};
 const OFFER_BYTES_MAX: usize = 16 << 10;
 /// The desk's quality indicator is made from these reports.
 const REPORT_EVERY: Duration = Duration::from_secs(2);
+/// So often we take the loss and the round trip from the browser's reports.
+const STATISTICS_EVERY: Duration = Duration::from_secs(2);
 
 pub(super) struct Session {
     pub rtc: Rtc,
@@ -70,6 +72,7 @@ fn connection_for(format: Format) -> Rtc {
         .set_ice_lite(true)
         .set_rtp_mode(true)
         .set_rtcp_report_interval_audio(REPORT_EVERY)
+        .set_stats_interval(Some(STATISTICS_EVERY))
         .clear_codecs();
     let (mut config, clock_rate) = match format.codec {
         audio::Codec::Pcmu => (config.enable_pcmu(true, false), Frequency::EIGHT_KHZ),

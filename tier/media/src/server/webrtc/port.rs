@@ -5,7 +5,7 @@ use super::tcp;
 use crate::lock;
 use crate::server::metrics::{Counts, Metrics};
 use crate::server::settings::ServerSettings;
-use crate::server::udp::{self, DATAGRAM_BYTES_MAX};
+use crate::server::udp::{self, DATAGRAM_BYTES_MAX, Received};
 use std::io;
 use std::net::{SocketAddr, TcpListener, UdpSocket};
 use std::sync::{Arc, Condvar, Mutex};
@@ -76,8 +76,9 @@ impl Port {
         let mut buffer = [0; DATAGRAM_BYTES_MAX];
         let mut counts = Counts::default();
         while !stop.is_cancelled() {
-            while let Ok((length, source)) = self.socket.recv_from(&mut buffer) {
-                let is_known = lock(&self.routes).deliver((Protocol::Udp, source), &buffer[..length]);
+            while let Some(Received { length, source, arrival }) = udp::receive(&self.socket, &mut buffer) {
+                let is_known =
+                    lock(&self.routes).deliver((Protocol::Udp, source), &buffer[..length], arrival);
                 counts.from_strangers += u64::from(!is_known);
             }
             if counts.from_strangers > 0 {

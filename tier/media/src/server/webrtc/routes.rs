@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 use std::net::SocketAddr;
+use std::time::Duration;
 use str0m::ice::StunMessage;
 use str0m::net::Protocol;
 use tokio::sync::mpsc;
@@ -12,6 +13,7 @@ pub(super) type Source = (Protocol, SocketAddr);
 pub(super) struct Datagram {
     pub source: Source,
     pub bytes: Vec<u8>,
+    pub arrival: Duration,
 }
 
 #[derive(Default)]
@@ -26,10 +28,10 @@ pub(super) struct Routes {
 
 impl Routes {
     /// Returns false for a stranger's datagram.
-    pub(super) fn deliver(&self, source: Source, bytes: &[u8]) -> bool {
+    pub(super) fn deliver(&self, source: Source, bytes: &[u8], arrival: Duration) -> bool {
         let Some(inbox) = self.inbox(source, bytes) else { return false };
         // A full inbox drops the datagram, as a full socket would.
-        let _ = inbox.try_send(Datagram { source, bytes: bytes.to_vec() });
+        let _ = inbox.try_send(Datagram { source, bytes: bytes.to_vec(), arrival });
         true
     }
 

@@ -2,7 +2,7 @@
 
 use super::routes::Routes;
 use crate::lock;
-use crate::server::udp::DATAGRAM_BYTES_MAX;
+use crate::server::udp::{self, DATAGRAM_BYTES_MAX};
 use access::tls::{Acceptor, Connection};
 use futures::StreamExt;
 use std::io;
@@ -60,7 +60,7 @@ async fn read(
         let length = timeout(time_max, reader.read_u16()).await??;
         let datagram = buffer.get_mut(..length.into()).ok_or(io::ErrorKind::InvalidData)?;
         timeout(time_max, reader.read_exact(datagram)).await??;
-        if !lock(routes).deliver((Protocol::Tcp, address), datagram) {
+        if !lock(routes).deliver((Protocol::Tcp, address), datagram, udp::since_1970()) {
             return Ok(());
         }
         time_max = SILENCE_MAX;
