@@ -127,6 +127,20 @@ function row(one) {
   );
 }
 
+/** @param {TrackedCall} one */
+function missingAudioRow({ id, call, name }) {
+  const side = call?.side_without_audio;
+  if (!side || call.outcome) return null;
+  const title = t(`missing_audio.${side}`, { name: isolated(name) });
+  return callRow({
+    key: `${id} audio`,
+    look: "failed",
+    sign: "warning",
+    title,
+    detail: t(`missing_audio_advice.${side}`),
+  });
+}
+
 /** An agent whose phone no line may dial gets no calls, and would not otherwise find out. */
 function phoneReminder() {
   const { phone, lines } = directory;
@@ -147,7 +161,7 @@ function phoneReminder() {
 function show() {
   const hadFocus = bar.contains(document.activeElement);
   const shown = [...followed.values()].filter(({ isGone }) => !isGone);
-  const ownRows = !QUIET.includes(desk.status) && [phoneReminder(), shown.map(row)];
+  const ownRows = !QUIET.includes(desk.status) && [phoneReminder(), shown.map(row), shown.map(missingAudioRow)];
   const addedRows = additions.rows.map((draw) => draw());
   patch(bar, ownRows, addedRows, phoneView.rows());
   if (hadFocus && !bar.childElementCount) focus(document.querySelector("main"));

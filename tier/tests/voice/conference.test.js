@@ -68,6 +68,8 @@ describe("guests on a call", needsPhones(), () => {
     await Promise.all([phones.sara.isIdle(), rosa.hearsOnly(phones.ana, phones.ben)]);
     await act(ana, "conferences/merge", { guest: await consult({ phone: outside }) });
     await allHearEachOther(rosa, phones.ana, phones.ben, outside);
+    rosa.press("41#");
+    await settles(() => [outside, phones.ana, phones.ben].map(({ keys }) => keys.join("")), ["41#", "", ""]);
 
     await phones.ana.hangUp();
     await isOwnedBy(ben);

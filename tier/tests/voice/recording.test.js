@@ -113,7 +113,16 @@ describe("recording", needsPhones(), () => {
     const frames = pitchesIn(channelsOf(file)[0], 0).join(" ");
     assert.match(frames, new RegExp(`${rosa.pitch}.*( silence){25}.* ${rosa.pitch}`));
     assert.deepEqual(["recordings/pause", "recordings/resume", "download/recording"].map(audited), [1, 1, 1]);
-    assert.equal(await usedBytes(), (file.length - 44) / 2);
+    const stored = runSql(
+      database,
+      "SELECT SUM(LENGTH(bytes)) FROM chunk WHERE blob IN (SELECT blob FROM recording_part)",
+    );
+    assert.ok(
+      (await usedBytes()) > 0.9 * stored && (await usedBytes()) <= stored,
+      "only the encryption is not counted",
+    );
+    const bytesOfG711 = (file.length - 44) / 2;
+    assert.ok(stored <= bytesOfG711 / 4, `${stored} of ${bytesOfG711}`);
   });
 
   it("serves ranges with one audit entry, and only within the right's scope", async () => {
@@ -209,6 +218,45 @@ describe("recording", needsPhones(), () => {
       assert.equal(heard().has(ANNOUNCEMENT_HZ), records_outgoing);
       await end();
     }
+  });
+
+  it("leaves out a hold unless that is chosen, and is paused by a payment system", async () => {
+    const own = await recordingCompany(account, pbx, ana);
+    await silentDesk(own.ana);
+    const api = await newKey(server.web, own);
+    /** Whether the customer's channel has a silence, after a call in which the customer has spoken throughout. */
+    async function hasSilenceAfter(interruption) {
+      const call = await connect("recording", own);
+      await interruption(call.id);
+      await hearEachOther(ana, rosa);
+      await end(own);
+      const frames = pitchesIn(channelsOf(await own.fileOf(call))[0], 0).join(" ");
+      return new RegExp(`${rosa.pitch}.*( silence){25}.* ${rosa.pitch}`).test(frames);
+    }
+    async function hold(conversation) {
+      await own.ana.call("calls/hold", { conversation, is_held: true });
+      await rosa.hearsMusic();
+      await rosa.hearsMusic();
+      await own.ana.call("calls/hold", { conversation, is_held: false });
+    }
+    async function pay(conversation) {
+      const status = async () => (await own.lastCall()).call.recording;
+      for (const _ of ["once", "again"]) await api.post(`/conversations/${conversation}/recording/pause`);
+      assert.equal(await status(), "paused");
+      await hearEachOther(ana, rosa);
+      await hearEachOther(ana, rosa);
+      await api.post(`/conversations/${conversation}/recording/resume`);
+      assert.equal(await status(), "recording");
+    }
+    assert.equal(await hasSilenceAfter(hold), true);
+    await own.configure({ records_hold: true });
+    assert.equal(await hasSilenceAfter(hold), false);
+    assert.equal(await hasSilenceAfter(pay), true);
+
+    const { id } = await own.lastCall();
+    const transcript = await (await own.admin.download("transcript", { conversation: id })).text();
+    assert.match(transcript, new RegExp(`recording.paused.*${api.name}|${api.name} paused`));
+    assert.equal((await api.send("POST", `/conversations/${id}/recording/pause`)).status, 409);
   });
 
   it("stops in a queue that is not recorded", async () => {

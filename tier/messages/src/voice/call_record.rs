@@ -1,6 +1,8 @@
 //! A call as it is stored: a voice conversation that the tier carries. [`crate::voice::calls`] has its lifecycle.
 
-pub use super::call_row::{Call, Direction, Outcome, RecordingStatus, Side, State};
+pub use super::call_row::{
+    AudioProblem, AudioQuality, AudioSide, Call, Direction, Outcome, RecordingStatus, Side, State,
+};
 
 use crate::base::signals::Topic;
 use crate::content::message::{Draft, Kind};

@@ -88,6 +88,60 @@ words! {
     }
 }
 
+words! {
+    /// The side whose audio does not arrive.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "CallAudioSide")]
+    pub enum AudioSide { None = "", Customer = "customer", Agent = "agent" }
+}
+
+words! {
+    /// Why a side's audio was missing for some seconds.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "CallAudioProblem")]
+    pub enum AudioProblem {
+        None = "",
+        NeverArrived = "never_arrived",
+        Stopped = "stopped",
+        /// It came from another address than the negotiated one.
+        OtherAddress = "other_address",
+        /// It could not be decrypted.
+        WrongKey = "wrong_key",
+    }
+}
+
+/// The network between the media server and one side of a call. Counts are of packets.
+#[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize, ts_rs::TS)]
+#[serde(default)]
+#[ts(rename = "CallAudioQuality")]
+pub struct AudioQuality {
+    /// The agent's id; empty for the customer.
+    pub agent: String,
+    /// Those of this side that were played.
+    pub received: u64,
+    /// Those that were lost, or came too late.
+    pub lost: u64,
+    /// Their mean jitter.
+    pub jitter_ms: Option<u32>,
+    /// Those that were sent to this side.
+    pub sent: u64,
+    /// Those that it has missed. This and the round trip are known only if it sends RTCP.
+    pub sent_lost: Option<u64>,
+    /// The mean.
+    pub round_trip_ms: Option<u32>,
+    /// The first of each phone counts.
+    pub problem: AudioProblem,
+}
+
+impl AudioQuality {
+    /// The lost packets and all packets, in the directions whose loss is known.
+    #[must_use]
+    pub fn loss(&self) -> (u64, u64) {
+        let (sent_lost, sent) = self.sent_lost.map_or((0, 0), |lost| (lost, self.sent));
+        (self.lost + sent_lost, self.received + self.lost + sent)
+    }
+}
+
 impl Outcome {
     /// Whether it says more than the ending of its conversation, and so is the outcome of the last segment.
     pub(crate) fn is_reported(self) -> bool {
@@ -135,6 +189,13 @@ record! {
         #[serde(skip)]
         pub guest_changes: i64,
         pub recording: RecordingStatus,
+        /// The name of the API key that has asked for the last pause or its end; empty if the owner has.
+        #[serde(skip)]
+        pub(super) recording_asked_by: String,
+        pub side_without_audio: AudioSide,
+        /// It is stored at the end.
+        #[ts(as = "Vec<AudioQuality>")]
+        pub audio_quality: Json<Vec<AudioQuality>>,
         #[serde(skip)]
         pub(super) counted_until: Option<i64>,
         pub answered_at: Option<i64>,
@@ -145,7 +206,7 @@ record! {
 }
 
 impl Call {
-    pub(crate) const CHANGING: [&str; 16] = [
+    pub(crate) const CHANGING: [&str; 19] = [
         "holder",
         "has_new_contact",
         "direction",
@@ -157,6 +218,9 @@ impl Call {
         "has_audio",
         "guest_changes",
         "recording",
+        "recording_asked_by",
+        "side_without_audio",
+        "audio_quality",
         "counted_until",
         "answered_at",
         "ended_at",

@@ -186,6 +186,10 @@ causes! {
     /// No media server can carry the audio of a call.
     NoMediaServer = "no_media_server", Account, Automatic,
         "ask your operator to start a media server, or to add one";
+    /// Several calls in a row have had no audio from their customers.
+    LineWithoutAudio = "line_without_audio", Account, AfterFix,
+        "open the media servers' ports to the carrier, and list its network in media_latch_networks if its audio \
+         comes from another address";
     /// The two sides of a call have no codec in common.
     NoCommonCodec = "no_common_codec", Account, Automatic,
         "enable the trunk's codec on the phones, or let the PBX transcode";
@@ -282,6 +286,9 @@ causes! {
     /// A media server cannot use the codecs, the encryption or the address of a call's audio.
     UnusableAudio = "unusable_audio", Message, Never,
         "make the trunk's codecs and encryption match the settings, and check the address that it names for audio";
+    /// The audio of one of a call's phones does not arrive.
+    MissingAudio = "missing_audio", Message, Never,
+        "check the firewall and NAT between that phone or trunk and the media servers";
     /// A request from an unknown address was dropped.
     UnknownPeer = "unknown_peer", Message, Never,
         "if the address belongs to your PBX or carrier, add it to “Other PBX addresses” in the settings";

@@ -36,6 +36,7 @@ const settingFields = ({ has_transcription_server }) => [
     placeholder: t("recording_announcement_none"),
     control: promptControl,
   },
+  { name: "records_hold", label: t("recording_hold"), hint: t("recording_hold_hint"), type: "checkbox" },
   formHeading("recording_access"),
   { name: "agents_play_own", label: t("recording_agents_play"), type: "checkbox" },
   {

@@ -1,6 +1,7 @@
 // The contact card, with the details and notes of a conversation.
 
 import "../load-styles.js";
+import { audioFacts } from "../../calls/audio-quality.js";
 import { h, patch, webLink } from "../../lib/dom.js";
 import { coalesce } from "../../lib/net.js";
 import { fillContactLink } from "../../lib/placeholders.js";
@@ -64,6 +65,7 @@ const conversationFacts = ({ summary, details }) =>
     [t("agent"), summary.agent_name],
     [t("disposition"), summary.disposition],
     [t("tags"), summary.tags?.length > 0 && h("div", "tags", tagBadges(summary))],
+    ...audioFacts(summary),
     [t("reply_to"), !summary.call && details.reply_to && shownAddress(details.reply_to)],
     ...Object.entries(details.properties ?? {}),
     [t("source_app"), details.source_app],

@@ -38,6 +38,11 @@ const SUBJECTS = [
   [["wrap_up_mean_ms"], { columns: ["wrap_up_ms"] }],
   [["calls", "talk_ms"], { columns: ["talk_ms"] }],
   [["talk_mean_ms", "hold_mean_ms"], { columns: ["talk_ms", "hold_ms"], count: "calls" }],
+  [["calls_without_audio"], { columns: ["has_missing_audio"] }],
+  [["customer_loss"], { columns: ["customer_lost_packets", "customer_packets"] }],
+  [["customer_jitter", "customer_round_trip"], { columns: ["customer_jitter", "customer_round_trip"] }],
+  [["agent_loss"], { columns: ["agent_lost_packets", "agent_packets"] }],
+  [["agent_jitter", "agent_round_trip"], { columns: ["agent_jitter", "agent_round_trip"] }],
   [
     ["first_reply_mean_ms", "first_reply_p50_ms", "first_reply_p90_ms"],
     { columns: ["first_reply_ms"], businessColumns: ["business_first_reply_ms"], note: "reports_drill_replied" },

@@ -480,6 +480,8 @@ export const staff = {
   "cause.first_trunk_down": "The first trunk is down",
   "cause.second_trunk_down": "The second trunk is down",
   "cause.unusable_audio": "A call’s audio could not be set up",
+  "cause.missing_audio": "A call’s audio did not arrive",
+  "cause.line_without_audio": "No audio arrives from customers",
   "cause.port_taken": "The port cannot be opened",
   "cause.silent": "No webhooks are arriving",
   "cause.encryption": "No encrypted connection can be made",

@@ -134,6 +134,10 @@ export const staff = {
     "Calls use the second trunk meanwhile. Press “Test” to find the cause, and ask the first carrier.",
   "remedy.second_trunk_down":
     "Calls work, but they cannot fail over. Check the second trunk under “Settings”, and ask its carrier.",
+  "remedy.missing_audio":
+    "If it happens often, ask your operator to check the firewall before the media servers. If the audio comes from another address, they must list its network in media_latch_networks.",
+  "remedy.line_without_audio":
+    "Several calls in a row were silent. Ask your operator to open the media servers’ ports to the carrier, and to check media_public_address. If the audio comes from another address, they must list its network in media_latch_networks.",
   "remedy.unusable_audio":
     "Enable G.711 or Opus at the trunk, and match its encryption under “Settings”. If it names a private address for audio, an operator must allow that network.",
   "remedy.port_taken":

@@ -489,6 +489,8 @@ export const staff = {
   "cause.first_trunk_down": "Falla el primer troncal",
   "cause.second_trunk_down": "Falla el segundo troncal",
   "cause.unusable_audio": "No se ha podido establecer el audio de una llamada",
+  "cause.missing_audio": "El audio de una llamada no ha llegado",
+  "cause.line_without_audio": "No llega el audio de los clientes",
   "cause.port_taken": "No se puede abrir el puerto",
   "cause.silent": "No llegan webhooks",
   "cause.encryption": "No se puede establecer una conexión cifrada",

@@ -138,6 +138,10 @@ export const staff = {
     "Mientras tanto, las llamadas usan el segundo troncal. Haz una prueba para ver la causa y consulta al primer operador.",
   "remedy.second_trunk_down":
     "Las llamadas funcionan, pero no tienen respaldo. Revisa el segundo troncal en «Ajustes» y consulta a su operador.",
+  "remedy.missing_audio":
+    "Si ocurre a menudo, pide a quien opera el servidor que revise el cortafuegos de los servidores de audio. Si el audio llega desde otra dirección, debe incluir su red en media_latch_networks.",
+  "remedy.line_without_audio":
+    "Varias llamadas seguidas han quedado en silencio. Pide a quien opera el servidor que abra al troncal los puertos de los servidores de audio y revise media_public_address. Si el audio llega desde otra dirección, debe incluir su red en media_latch_networks.",
   "remedy.unusable_audio":
     "Activa G.711 u Opus en el troncal y elige su mismo cifrado en «Ajustes». Si indica una dirección privada para el audio, quien opera el servidor debe permitir esa red.",
   "remedy.port_taken":

@@ -21,7 +21,7 @@ use crate::dictionary::Series;
 use messages::{Error, Result};
 
 /// The version of this encoding, the grouping sets and the meaning of the series. Older aggregates are rebuilt.
-pub(crate) const FORMAT: i64 = 5;
+pub(crate) const FORMAT: i64 = 6;
 
 record! {
     /// A row of `fact_sum`. A query that needs no histogram does not read `spreads`.

@@ -75,6 +75,13 @@ measures! {
     TalkMs = "talk_ms", Ms, Neither, Sum(Talk);
     TalkMeanMs = "talk_mean_ms", Ms, Neither, Mean(Talk);
     HoldMeanMs = "hold_mean_ms", Ms, Down, Mean(Hold);
+    CallsWithoutAudio = "calls_without_audio", Count, Down, Count(MissingAudio);
+    CustomerLoss = "customer_loss", Share, Down, Ratio(CustomerLostPackets, CustomerPackets);
+    CustomerJitter = "customer_jitter", Number, Down, Mean(CustomerJitter);
+    CustomerRoundTrip = "customer_round_trip", Number, Down, Mean(CustomerRoundTrip);
+    AgentLoss = "agent_loss", Share, Down, Ratio(AgentLostPackets, AgentPackets);
+    AgentJitter = "agent_jitter", Number, Down, Mean(AgentJitter);
+    AgentRoundTrip = "agent_round_trip", Number, Down, Mean(AgentRoundTrip);
 
     FirstReplyMeanMs = "first_reply_mean_ms", Ms, Down, Mean(FirstReply);
     FirstReplyP50Ms = "first_reply_p50_ms", Ms, Down, Percentile(FirstReply, 50);

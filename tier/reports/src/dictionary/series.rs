@@ -46,6 +46,17 @@ pub(crate) enum Series {
     WrapUp,
     Talk,
     Hold,
+    /// A call in which the audio of a side was missing.
+    MissingAudio,
+    /// The packets between the media server and the customer.
+    CustomerPackets,
+    CustomerLostPackets,
+    CustomerJitter,
+    CustomerRoundTrip,
+    AgentPackets,
+    AgentLostPackets,
+    AgentJitter,
+    AgentRoundTrip,
     FirstReply,
     BusinessFirstReply,
     ReplyAfterAccepting,

@@ -5,7 +5,8 @@ use super::leg_traffic::LegTraffic;
 use super::source::Observed;
 use crate::Time;
 use crate::dictionary::Series;
-use messages::sql::{Parameter, Value};
+use messages::sql::{Json, Parameter, Value};
+use messages::voice::calls::{AudioProblem, AudioQuality};
 
 record! {
     /// A leg's times and counts.
@@ -30,6 +31,7 @@ record! {
         pub(crate) business_resolution_ms: Option<i64>,
         pub(crate) talk_ms: Option<i64>,
         pub(crate) hold_ms: Option<i64>,
+        pub(crate) audio_quality: Json<Vec<AudioQuality>>,
         pub(crate) target_percent: Option<i64>,
         /// The wait in the conversation's earlier legs. `None` if an agent accepted one of those.
         pub(crate) earlier_wait_ms: Option<i64>,
@@ -124,6 +126,39 @@ impl Leg {
         self.handling_ms().and(self.hold_ms)
     }
 
+    /// The customer's figures are those of the whole call.
+    pub(crate) fn customer_audio(&self) -> Option<&AudioQuality> {
+        self.audio_quality.iter().find(|side| side.agent.is_empty())
+    }
+
+    pub(crate) fn agent_audio(&self) -> Option<&AudioQuality> {
+        self.audio_quality.iter().find(|side| !side.agent.is_empty())
+    }
+
+    /// `None` if no audio was measured.
+    pub(crate) fn has_missing_audio(&self) -> Option<bool> {
+        self.audio_quality.iter().map(|side| side.problem != AudioProblem::None).max()
+    }
+
+    fn observe_audio(&self, values: &mut Values) {
+        use Series::*;
+        values.count(MissingAudio, self.has_missing_audio() == Some(true));
+        for (side, [packets, lost_packets, jitter, round_trip]) in [
+            (
+                self.customer_audio(),
+                [CustomerPackets, CustomerLostPackets, CustomerJitter, CustomerRoundTrip],
+            ),
+            (self.agent_audio(), [AgentPackets, AgentLostPackets, AgentJitter, AgentRoundTrip]),
+        ] {
+            let Some(side) = side else { continue };
+            let (lost, all) = side.loss();
+            values.add(packets, Some(all as i64));
+            values.add(lost_packets, Some(lost as i64));
+            values.add(jitter, side.jitter_ms.map(i64::from));
+            values.add(round_trip, side.round_trip_ms.map(i64::from));
+        }
+    }
+
     pub(crate) fn first_reply_ms(&self, time: Time) -> Option<i64> {
         match time {
             _ if self.is_outreach() => None,
@@ -183,7 +218,7 @@ impl Observed for Leg {
     const COLUMNS: &str = "f.part, f.continues_case, f.origin, f.channel, f.outcome, f.priority, f.waiting_at,
         f.answered_at, f.contact_ended_at, f.target_ms, f.short_abandon_ms, f.has_gap, f.agent_messages,
         f.business_wait_ms, f.business_ms, f.shared_ms, f.resolution_ms, f.business_resolution_ms, f.talk_ms, f.hold_ms,
-        f.target_percent,
+        f.audio_quality, f.target_percent,
         CASE WHEN f.part = 1 THEN 0 ELSE (
             SELECT CASE WHEN COUNT(e.answered_at) = 0 THEN CAST(SUM(e.ended_at - e.waiting_at) AS BIGINT) END
             FROM leg e WHERE e.conversation = f.conversation AND e.part < f.part) END,
@@ -217,6 +252,7 @@ impl Observed for Leg {
         values.add(Series::Talk, self.talk_ms());
         values.add(Series::Hold, self.hold_ms());
         values.add(Series::ReplyAfterAccepting, self.reply_after_accepting_ms());
+        self.observe_audio(values);
         self.observe_in(Time::Calendar, values);
         self.observe_in(Time::Business, values);
     }

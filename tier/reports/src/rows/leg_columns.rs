@@ -4,6 +4,7 @@ use super::column::{Cell, Column, Kind, columns};
 use super::customers::Customer;
 use super::legs::LegRow;
 use crate::Time;
+use messages::voice::calls::AudioQuality;
 
 pub(super) const COLUMNS: &[Column<LegRow>] = columns! { "contacts_column", row: LegRow;
     "queued_at", Time brief, Cell::Time(row.own.leg.waiting_at);
@@ -61,4 +62,17 @@ pub(super) const COLUMNS: &[Column<LegRow>] = columns! { "contacts_column", row:
     "touchpoint_id", Text, Cell::text(&row.own.details.touchpoint);
     "has_gap", Flag, Cell::Flag(row.own.leg.has_gap);
     "quality_percent", Count, Cell::count(row.own.related.quality_percent);
+    "has_missing_audio", Flag, Cell::flag(row.own.leg.has_missing_audio());
+    "customer_packets", Count, audio(row.own.leg.customer_audio(), |side| Some(side.loss().1));
+    "customer_lost_packets", Count, audio(row.own.leg.customer_audio(), |side| Some(side.loss().0));
+    "customer_jitter", Count, audio(row.own.leg.customer_audio(), |side| side.jitter_ms.map(u64::from));
+    "customer_round_trip", Count, audio(row.own.leg.customer_audio(), |side| side.round_trip_ms.map(u64::from));
+    "agent_packets", Count, audio(row.own.leg.agent_audio(), |side| Some(side.loss().1));
+    "agent_lost_packets", Count, audio(row.own.leg.agent_audio(), |side| Some(side.loss().0));
+    "agent_jitter", Count, audio(row.own.leg.agent_audio(), |side| side.jitter_ms.map(u64::from));
+    "agent_round_trip", Count, audio(row.own.leg.agent_audio(), |side| side.round_trip_ms.map(u64::from));
 };
+
+fn audio(side: Option<&AudioQuality>, figure: impl Fn(&AudioQuality) -> Option<u64>) -> Cell {
+    Cell::count(side.and_then(figure).map(u64::cast_signed))
+}

@@ -91,10 +91,14 @@ function record(home, measure) {
 /**
  * A registered phone. With `answers` it does so at once; `name` is shown to those whom it calls. `says` is a WAV file
  * to send in place of its tone. `encryption` is baresip's `srtp` or `srtp-mand`. With `answers: "early"` it signals early media.
+ * `keyMode` is baresip's `rtpevent` or `info`.
  */
-export async function phone(number, { answers = false, name = "", hasOnlyOpus = false, encryption = "", says } = {}) {
+export async function phone(
+  number,
+  { answers = false, name = "", hasOnlyOpus = false, encryption = "", says, keyMode = "rtpevent" } = {},
+) {
   const [home, port, pitch] = [folder(), ownPorts(4 + SOUND_PORTS), PITCHES[phones++ % PITCHES.length]];
-  const account = `<sip:${number}@${PBX.address}>;auth_pass=${PBX.password};regint=3600${encryption && `;mediaenc=${encryption}`}`;
+  const account = `<sip:${number}@${PBX.address}>;auth_pass=${PBX.password};regint=3600;dtmfmode=${keyMode}${encryption && `;mediaenc=${encryption}`}`;
   writeFileSync(
     join(home, "accounts"),
     `${name && `"${name}" `}${account};answermode=${answers === true ? "auto" : answers || "manual"}\n`,
@@ -105,13 +109,16 @@ export async function phone(number, { answers = false, name = "", hasOnlyOpus = 
   /** Its calls, oldest first. `state` is calling, ringing, talking or ended; `end` is baresip's reason. */
   const calls = [];
   const keys = [];
+  /** Its statistics at each RTCP report that it has received. */
+  const reports = [];
   const STATES = {
     CALL_INCOMING: "ringing",
     CALL_RINGING: "calling",
     CALL_ESTABLISHED: "talking",
     CALL_CLOSED: "ended",
   };
-  const command = await control(port + 2, ({ type, id, peeruri, peerdisplayname, param }) => {
+  const command = await control(port + 2, ({ type, id, peeruri, peerdisplayname, param, rtcp_stats }) => {
+    if (type === "CALL_RTCP") reports.push(rtcp_stats);
     if (type === "CALL_DTMF_START") keys.push(param);
     if (!STATES[type]) return;
     if (!calls.some((call) => call.id === id)) calls.push({ id, peer: peeruri, name: peerdisplayname });
@@ -184,6 +191,11 @@ export async function phone(number, { answers = false, name = "", hasOnlyOpus = 
       const frames = record(home, voicesOf);
       return () => new Set(frames().flat());
     },
+    /** Waits until it has measured a round trip, and for one more report, by which its own has been read. */
+    hasExchangedReports: () =>
+      until(() => reports.slice(0, -1).some(({ rtt }) => rtt > 0)).catch(() =>
+        fail(`has measured no round trip in ${JSON.stringify(reports)}`),
+      ),
     press: (keys) => command("sndcode", keys),
     /** The keys that it has received. */
     keys,

@@ -146,6 +146,7 @@ impl<'a> DialerLifecycle<'a> {
             stop: stop.clone(),
             is_simulated,
             lacks_media_server: AtomicBool::new(false),
+            calls_without_audio: 0.into(),
             last_move_at: Mutex::new(tokio::time::Instant::now()),
         };
         let registration = watch::Sender::new(Registration::Pending);

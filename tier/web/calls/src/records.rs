@@ -6,7 +6,9 @@ use super::shared::{LEASE, Shared, retry_for};
 use super::stored_values;
 use messages::conversations::conversation::Conversation;
 use messages::voice::calls::rooms::{self, Adopted};
-use messages::voice::calls::{self, End, Incoming, Outcome, Progress};
+use messages::voice::calls::{
+    self, AudioQuality, AudioSide, End, Incoming, Outcome, Progress, audio_quality,
+};
 use messages::{ConversationId, Patience, Tx, transact};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -90,9 +92,18 @@ impl Record<'_> {
         Ok(transact!(tier.store, |tx| rooms::save(tx, self.id, holder, state).await).await?)
     }
 
-    pub(super) async fn clear_room(&self) -> Result {
+    pub(super) async fn clear_room(&self, sides: &[AudioQuality]) -> Result {
         let Shared { tier, holder, .. } = self.shared;
-        Ok(transact!(tier.store, |tx| rooms::clear(tx, self.id, holder).await).await?)
+        transact!(tier.store, |tx| {
+            audio_quality::save(tx, self.id, sides).await?;
+            Ok(rooms::clear(tx, self.id, holder).await?)
+        })
+        .await
+    }
+
+    pub(super) async fn note_missing_audio(&self, side: AudioSide) -> Result {
+        Ok(transact!(self.shared.tier.store, |tx| audio_quality::note_missing(tx, self.id, side).await)
+            .await?)
     }
 
     /// Takes a call with a room from a previous switchboard.

@@ -11,7 +11,7 @@ use messages::staff::phones;
 use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use outside::Cause;
-use std::sync::atomic::AtomicBool;
+use std::sync::atomic::{AtomicBool, AtomicU32};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use tokio::sync::{mpsc, watch};
@@ -59,6 +59,8 @@ pub(super) struct Shared {
     pub(super) is_simulated: bool,
     /// Whether the touchpoint's health says that a call has found no media server.
     pub(super) lacks_media_server: AtomicBool,
+    /// The calls in a row from whose customers no audio has arrived.
+    pub(super) calls_without_audio: AtomicU32,
     /// The latest time at which a call is to leave a media server that drains.
     pub(super) last_move_at: Mutex<tokio::time::Instant>,
 }

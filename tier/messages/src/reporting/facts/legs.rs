@@ -9,6 +9,7 @@ use crate::reporting::requirements::Requirements;
 use crate::sql::Json;
 use crate::thread_cache::access as thread_cache;
 use crate::thread_cache::state::{ConversationState, Totals};
+use crate::voice::call_record::AudioQuality;
 use crate::{ConversationId, Result, Tx, Write};
 use channels::Channel;
 use std::collections::BTreeSet;
@@ -209,6 +210,20 @@ pub(crate) async fn add_talk(tx: &Tx, conversation: &ConversationId, talk_ms: i6
         }
     };
     thread_cache::change_conversation(tx, conversation, add).await
+}
+
+/// Gives the segments of a call's agent the quality of the audio. It is known only after they may have ended.
+pub(crate) async fn set_audio_quality(
+    tx: &Tx,
+    conversation: &ConversationId,
+    agent: &str,
+    sides: Vec<AudioQuality>,
+) -> Result {
+    changes::note_all_of(tx, &[Fact::Leg], conversation);
+    Write::update("leg", values![conversation, agent], values![audio_quality = Json(sides)])
+        .uncached()
+        .run(tx)
+        .await
 }
 
 /// Records the end of the contact with the customer. The rest of the segment is wrap-up.

@@ -3,6 +3,7 @@
 //!
 //! Each call has a thread of its own. The call ends when that thread closes, for any reason.
 
+pub mod audio_quality;
 mod call_state;
 pub mod dialogs;
 mod instance_ownership;
@@ -12,7 +13,9 @@ pub mod rooms;
 mod routing_events;
 mod start;
 
-pub use crate::voice::call_record::{Call, Direction, End, Outcome, Side, State, get, lock};
+pub use crate::voice::call_record::{
+    AudioProblem, AudioQuality, AudioSide, Call, Direction, End, Outcome, Side, State, get, lock,
+};
 pub use call_state::{CallState, Customer, call_state};
 pub use instance_ownership::{
     claim, interrupt_orphans, interrupt_roomless_orphans, interrupt_unowned, release, unheld,

@@ -2,7 +2,7 @@
 
 pub use crate::voice::call_record::RecordingStatus as Status;
 
-use super::parts::{self, Part};
+use super::parts::{self, Encoding, Part};
 use super::row::{self, Kind, SAMPLES_PER_SECOND, State};
 use super::{settings, transcripts, usage};
 use crate::accounts::cluster_config;
@@ -19,13 +19,32 @@ use std::time::Duration;
 pub const LATE_PARTS_MAX: Duration = Duration::from_secs(600);
 const SAMPLES_MAX: i64 = 8 * 3_600 * SAMPLES_PER_SECOND;
 
-/// Records that the call's owner wants the recording paused or resumed. The switchboard follows, and [`report`]s it.
-pub async fn request_pause(tx: &Tx, id: &ConversationId, agent: &str, is_paused: bool) -> Result {
+/// Who wants a recording paused or resumed.
+#[derive(Debug, Clone, Copy)]
+pub enum Requester<'a> {
+    /// This agent, who must own the call.
+    Agent(&'a str),
+    /// The API key with this name.
+    ApiKey(&'a str),
+}
+
+/// Records that the recording is to be paused or resumed. The switchboard follows, and [`report`]s it.
+pub async fn request_pause(tx: &Tx, id: &ConversationId, by: Requester<'_>, is_paused: bool) -> Result {
     let (thread, conversation) = conversation::lock(tx, id).await?;
-    agent_actions::check_serves(tx, &thread, &conversation, agent).await?;
-    match (call_record::get(tx, id).await?.recording, is_paused) {
-        (Status::Recording | Status::Resuming, true) => set_status(tx, &conversation, Status::Pausing).await,
-        (Status::Paused, false) => set_status(tx, &conversation, Status::Resuming).await,
+    let key_name = match by {
+        Requester::Agent(agent) => {
+            agent_actions::check_serves(tx, &thread, &conversation, agent).await.map(|_| "")?
+        }
+        Requester::ApiKey(name) => name,
+    };
+    let request = async |status| {
+        call_record::change(tx, id, |call| key_name.clone_into(&mut call.recording_asked_by)).await?;
+        set_status(tx, &conversation, status).await
+    };
+    let call = call_record::get(tx, id).await?;
+    match (if call.is_over() { Status::Off } else { call.recording }, is_paused) {
+        (Status::Recording | Status::Resuming, true) => request(Status::Pausing).await,
+        (Status::Paused, false) => request(Status::Resuming).await,
         (Status::Pausing | Status::Paused, true) | (Status::Recording | Status::Resuming, false) => Ok(()),
         // Otherwise the report of this pause could be taken for that of the next one.
         (Status::Pausing, false) => Err(Error::conflict(wording!(
@@ -54,7 +73,10 @@ pub async fn report(tx: &mut Tx, id: &ConversationId, former: Status, status: St
         Status::TooLong => "recording_too_long",
         Status::Off | Status::Announcing | Status::Pausing | Status::Resuming => return Ok(true),
     };
-    let name = cluster_config::name(tx, &conversation.owner).await?;
+    let name = match call.recording_asked_by {
+        key_name if !key_name.is_empty() => key_name,
+        _ => cluster_config::name(tx, &conversation.owner).await?,
+    };
     message::append(tx, &thread, &conversation, Draft::event(message::Kind::Event, event, &name, "")).await?;
     Ok(true)
 }
@@ -85,15 +107,16 @@ pub enum Added {
     Closed,
 }
 
-/// Stores the next audio of a call. It is safe to repeat, also from another instance and with another length.
+/// Stores the next µ-law audio of a call. It is safe to repeat, also from another instance and with another length.
 pub async fn add(
     store: &Store,
     id: &ConversationId,
     kind: Kind,
     start: TrackPosition,
-    audio: &[u8],
+    audio: Vec<u8>,
+    encoding: Encoding,
 ) -> Result<Added> {
-    match try_add(store, id, kind, start, audio).await {
+    match try_add(store, id, kind, start, audio, encoding).await {
         Err(Error::Unknown(_)) => Ok(Added::Closed),
         outcome => outcome,
     }
@@ -104,11 +127,12 @@ async fn try_add(
     id: &ConversationId,
     kind: Kind,
     start: TrackPosition,
-    audio: &[u8],
+    audio: Vec<u8>,
+    encoding: Encoding,
 ) -> Result<Added> {
     let conversation = conversation::find(store, id).await?.ok_or(Error::Unknown("conversation"))?;
     let key = threads::get(store, &conversation.thread).await?.key(store)?;
-    let part = Part::upload(store, kind, audio).await?;
+    let part = Part::upload(store, kind, audio, encoding).await?;
     let tx = store.begin().await?;
     let mut recording = match row::lock(&tx, id, kind).await? {
         Some(recording) => recording,

@@ -5,11 +5,23 @@ use crate::blobs::{self, Blob, Reader};
 use crate::conversations::threads;
 use crate::encryption::Key;
 use crate::{ConversationId, Db, Error, Result, Store, Tx, Write};
+use audio::{compression, g711};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
 /// The waveform has four levels for each second.
 const SAMPLES_PER_LEVEL: usize = 2_000;
+
+/// How a part's audio is stored.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Encoding {
+    /// As it was recorded, at one byte for each sample. Release 64c82415 stored all parts so.
+    #[default]
+    MuLaw,
+    /// By [`compression`].
+    Opus,
+}
 
 /// Audio that is stored, and expires unless it is added to a recording.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -18,25 +30,54 @@ pub(super) struct Part {
     pub(super) samples: i64,
     /// The waveform of each channel.
     levels: Vec<Vec<u8>>,
+    #[serde(default)]
+    encoding: Encoding,
+    #[serde(skip)]
+    saved_bytes: i64,
 }
 
 impl Part {
     /// Stores µ-law audio. Call it outside any transaction.
-    pub(super) async fn upload(store: &Store, kind: Kind, audio: &[u8]) -> Result<Self> {
+    pub(super) async fn upload(
+        store: &Store,
+        kind: Kind,
+        audio: Vec<u8>,
+        encoding: Encoding,
+    ) -> Result<Self> {
         let channels = kind.channels();
-        let levels = (0..channels).map(|channel| levels(audio, channel, channels)).collect();
-        let blob = blobs::write_whole(store, audio).await?;
-        Ok(Self { blob, samples: (audio.len() / channels) as i64, levels })
+        let levels = (0..channels).map(|channel| levels(&audio, channel, channels)).collect();
+        let length = audio.len();
+        let bytes = match encoding {
+            Encoding::MuLaw => audio,
+            Encoding::Opus => calculate(move || compression::compress(&audio, channels)).await?,
+        };
+        let blob = blobs::write_whole(store, &bytes).await?;
+        let saved_bytes = length as i64 - bytes.len() as i64;
+        Ok(Self { blob, samples: (length / channels) as i64, levels, encoding, saved_bytes })
     }
 
-    async fn read(self, db: &Db) -> Result<Vec<u8>> {
-        let mut reader = Reader::open(db, self.blob).await?;
-        let mut audio = Vec::new();
+    async fn read(&self, db: &Db) -> Result<Vec<u8>> {
+        let mut reader = Reader::open(db, self.blob.clone()).await?;
+        let mut bytes = Vec::new();
         while let Some(chunk) = reader.next().await? {
-            audio.extend(chunk);
+            bytes.extend(chunk);
         }
-        Ok(audio)
+        Ok(bytes)
     }
+
+    async fn decode(&self, db: &Db, channels: usize) -> Result<Vec<i16>> {
+        let bytes = self.read(db).await?;
+        let length = self.samples as usize;
+        match self.encoding {
+            Encoding::MuLaw => Ok(g711::decode(&bytes)),
+            Encoding::Opus => calculate(move || compression::expand(&bytes, channels, length)).await,
+        }
+    }
+}
+
+/// A part takes up to a fifth of a second, for which no other task may wait.
+async fn calculate<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T> {
+    tokio::task::spawn_blocking(work).await.map_err(Error::database)
 }
 
 /// Peaks from 0 to 127. The lower bits of a µ-law sample are its inverted magnitude, on a logarithmic scale.
@@ -72,6 +113,7 @@ pub(super) async fn append(tx: &Tx, recording: &mut Recording, key: &Key, part: 
     let row = values![conversation, kind, position, blob = part.blob.id, content];
     Write::insert("recording_part", row).run(tx).await?;
     recording.samples += part.samples;
+    recording.saved_bytes += part.saved_bytes;
     Ok(())
 }
 
@@ -104,8 +146,8 @@ impl AudioReader {
         })
     }
 
-    /// The next µ-law bytes; `None` after the last.
-    pub async fn next(&mut self) -> Result<Option<Vec<u8>>> {
+    /// The next samples; `None` after the last.
+    pub async fn next(&mut self) -> Result<Option<Vec<i16>>> {
         if self.remaining.is_empty() {
             return Ok(None);
         }
@@ -119,9 +161,9 @@ impl AudioReader {
         let position = row.position;
         let part = row.decrypt(&self.key)?;
         let end = self.remaining.end.min(position + part.samples);
-        let audio = part.read(&self.db).await?;
+        let audio = part.decode(&self.db, self.recording.kind.channels()).await?;
         let index = |sample: i64| (sample - position) as usize * self.recording.kind.channels();
-        let wanted = audio.get(index(self.remaining.start)..index(end)).filter(|bytes| !bytes.is_empty());
+        let wanted = audio.get(index(self.remaining.start)..index(end)).filter(|samples| !samples.is_empty());
         self.remaining.start = end;
         Ok(Some(wanted.ok_or(Error::Unknown("recording"))?.to_vec()))
     }

@@ -67,6 +67,7 @@ record! {
         pub started_at: i64,
         pub samples: i64,
         pub lost_samples: i64,
+        pub(super) saved_bytes: i64,
         pub(super) tracks: Json<BTreeMap<u64, u64>>,
         pub transcript: TranscriptState,
         pub transcribed_samples: i64,
@@ -78,12 +79,20 @@ impl Recording {
     /// The size of its stored audio.
     #[must_use]
     pub fn bytes(&self) -> i64 {
-        self.samples * self.kind.channels() as i64
+        self.samples * self.kind.channels() as i64 - self.saved_bytes
     }
 
     pub(super) async fn save(&self, tx: &Tx) -> Result {
-        let changed =
-            ["state", "samples", "lost_samples", "tracks", "transcript", "transcribed_samples", "failure"];
+        let changed = [
+            "state",
+            "samples",
+            "lost_samples",
+            "saved_bytes",
+            "tracks",
+            "transcript",
+            "transcribed_samples",
+            "failure",
+        ];
         Write::update_record(self, &["conversation", "kind"], &changed).run(tx).await
     }
 }

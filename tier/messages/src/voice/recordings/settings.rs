@@ -23,6 +23,8 @@ pub struct Settings {
     pub records_outgoing: bool,
     /// The name of the prompt that the customer hears before the recording starts.
     pub announcement: String,
+    /// Whether a recording goes on while the customer is on hold, or waits for a transfer.
+    pub records_hold: bool,
     /// The age at which the audio of calls is deleted. With 0 it stays as long as its conversation.
     pub retention_days: u16,
     /// Whether agents may play the calls that they handled last, without the right to play recordings.

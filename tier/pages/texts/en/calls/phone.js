@@ -23,6 +23,7 @@ export const staff = {
   "phone_purpose.monitoring": "Monitoring a call",
   keypad: "Keypad",
   microphone_denied: "The microphone is blocked. Allow it in this site’s settings, next to the browser’s address bar.",
+  microphone_untried: "Before your first call, run the echo test and allow the microphone.",
   microphone_missing: "No microphone was found. Plug in your headset.",
   microphone_busy: "The microphone cannot be opened. Close other programs that use it, or choose another one.",
   microphone_needs_https:
@@ -38,6 +39,7 @@ export const staff = {
   "audio_quality.fair": "Unsteady connection",
   "audio_quality.poor": "Poor connection",
   audio_figures: "Packet loss {loss}%, jitter {jitter} ms, round trip {delay} ms.",
+  audio_relayed: "The audio passes a relay, because your network blocks the direct path.",
   echo_start: "Start echo test",
   echo_stop: "Stop echo test",
   echo_about:

@@ -49,6 +49,9 @@ export const staff = {
   recording_announcement: "Announcement",
   recording_announcement_none: "Choose a prompt",
   recording_announcement_hint: "It plays when the agent answers. If it cannot be played, the call is not recorded.",
+  recording_hold: "Keep recording while the customer is on hold",
+  recording_hold_hint:
+    "Customers on hold think that nobody is listening. Without this, that time is silent in the recording.",
   recording_access: "Access and retention",
   recording_agents_play: "Agents may play their own calls",
   recording_retention: "Days to keep the audio of calls",

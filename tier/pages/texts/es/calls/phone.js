@@ -25,6 +25,7 @@ export const staff = {
   keypad: "Teclado",
   microphone_denied:
     "El micrófono está bloqueado. Permítelo en los ajustes de este sitio, junto a la barra de direcciones del navegador.",
+  microphone_untried: "Antes de tu primera llamada, haz la prueba de eco y permite el micrófono.",
   microphone_missing: "No se ha encontrado ningún micrófono. Conecta tus auriculares.",
   microphone_busy: "No se puede abrir el micrófono. Cierra los demás programas que lo usan, o elige otro.",
   microphone_needs_https:
@@ -40,6 +41,7 @@ export const staff = {
   "audio_quality.fair": "Conexión inestable",
   "audio_quality.poor": "Conexión mala",
   audio_figures: "Pérdida de paquetes del {loss} %, fluctuación de {jitter} ms, ida y vuelta de {delay} ms.",
+  audio_relayed: "El audio pasa por un repetidor, porque tu red bloquea la ruta directa.",
   echo_start: "Iniciar prueba de eco",
   echo_stop: "Detener prueba de eco",
   echo_about:

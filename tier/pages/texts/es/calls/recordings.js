@@ -51,6 +51,9 @@ export const staff = {
   recording_announcement: "Aviso",
   recording_announcement_none: "Elige una locución",
   recording_announcement_hint: "Suena cuando contesta el agente. Si no se puede reproducir, la llamada no se graba.",
+  recording_hold: "Seguir grabando mientras el cliente está retenido",
+  recording_hold_hint:
+    "Un cliente retenido cree que nadie lo escucha. Sin esta opción, ese tiempo queda en silencio en la grabación.",
   recording_access: "Acceso y conservación",
   recording_agents_play: "Los agentes pueden reproducir sus propias llamadas",
   recording_retention: "Días que se conserva el audio de las llamadas",

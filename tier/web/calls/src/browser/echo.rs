@@ -30,7 +30,7 @@ pub async fn start(tier: &Tier, user: &User, offer: String) -> Result<BrowserAns
         room.close().await;
         drop(slot);
     });
-    Ok(BrowserAnswer { sdp: answer.map_err(refusal)? })
+    Ok(BrowserAnswer::new(tier, &user.id, answer.map_err(refusal)?))
 }
 
 async fn connect(room: &mut Room, offer: String) -> std::result::Result<String, media::Error> {

@@ -1,6 +1,7 @@
 //! A page's side of its parties. Any instance can serve it.
 
 use audio::Key;
+use media::TurnCredentials;
 use messages::accounts::cluster_config;
 use messages::base::signals::Topic;
 use messages::voice::browser_phones::page::{self, Offer};
@@ -9,7 +10,7 @@ use messages::voice::calls::{self, Customer};
 use messages::{Store, wording};
 use std::time::Duration;
 use web_base::api::{answers, requests};
-use web_base::{Problem, Result};
+use web_base::{Problem, Result, Tier};
 
 /// A browser's offer for one audio track has about 1.5 kB.
 const OFFER_BYTES_MAX: usize = 16 * 1024;
@@ -50,7 +51,24 @@ answers! {
 
     /// The media server's answer to a WebRTC offer.
     pub struct BrowserAnswer {
-        pub(super) sdp: String,
+        sdp: String,
+        /// The relays that the browser may use if it has no direct path.
+        ice_servers: Vec<IceServer>,
+    }
+
+    pub struct IceServer {
+        urls: Vec<String>,
+        username: String,
+        credential: String,
+    }
+}
+
+impl BrowserAnswer {
+    pub(super) fn new(tier: &Tier, user: &str, sdp: String) -> Self {
+        let credentials = tier.config.turn.iter().map(|turn| turn.credentials(user, tier.store.now()));
+        let server =
+            |TurnCredentials { urls, username, credential }| IceServer { urls, username, credential };
+        Self { sdp, ice_servers: credentials.map(server).collect() }
     }
 }
 
@@ -83,13 +101,16 @@ pub(super) fn check_offer(sdp: &str) -> Result {
 }
 
 /// Passes an offer to the call's switchboard, and waits for the answer.
-pub async fn connect(store: &Store, user: &str, request: ConnectBrowser) -> Result<BrowserAnswer> {
+pub async fn connect(tier: &Tier, user: &str, request: ConnectBrowser) -> Result<BrowserAnswer> {
+    let store = &tier.store;
     let ConnectBrowser { id, offer } = request;
     check_offer(&offer.sdp)?;
     let offer_number = page::offer(store, user, &id, &offer).await?;
     let answer = tokio::time::timeout(ANSWER_MAX, await_answer(store, &id, offer_number)).await;
-    let sdp = answer.unwrap_or(Ok(None))?;
-    Ok(BrowserAnswer { sdp: sdp.ok_or_else(|| Problem::unavailable("the media server has not answered"))? })
+    let sdp = answer
+        .unwrap_or(Ok(None))?
+        .ok_or_else(|| Problem::unavailable("the media server has not answered"))?;
+    Ok(BrowserAnswer::new(tier, user, sdp))
 }
 
 /// `None` if the media server has none, or a newer offer has replaced this one.

@@ -167,6 +167,7 @@ impl Call {
                 None if self.has_unsaved_room() && self.known.has_store => self.save_room().await,
                 None if self.has_unsaved_parties() && self.known.has_store => self.save_parties().await,
                 None if progress != self.reported && self.known.has_store => self.report(progress).await,
+                None if self.has_unreported_audio() && self.known.has_store => self.report_audio().await,
                 None => self.wait(&mut signals).await,
             };
             if let Err(problem) = done {

@@ -28,6 +28,7 @@ use tokio::time::sleep_until;
 #[derive(Clone, Default)]
 pub(super) struct Wanted {
     pub(super) recording: Option<Track>,
+    pub(super) records_hold: bool,
     pub(super) announcement: Option<Speech>,
     /// While true, the customer and the agent do not hear each other.
     pub(super) delays_join: bool,
@@ -38,6 +39,8 @@ pub(super) struct Wanted {
 pub(super) struct Recorder {
     progress: Progress,
     rule: rule::Reader,
+    /// As the last rule that records has said.
+    records_hold: bool,
     status: status::Reporter,
     call: Storage,
     voicemail: Storage,
@@ -49,6 +52,7 @@ impl Recorder {
         Self {
             progress: Progress::default(),
             rule: rule::Reader::new(tier, id),
+            records_hold: false,
             status: status::Reporter::start(tier, id),
             call: Storage::new(tier, id, Kind::Call),
             voicemail: Storage::new(tier, id, Kind::Voicemail),
@@ -95,6 +99,9 @@ impl Recorder {
         if self.call.is_too_long() {
             self.progress.stop_at_limit();
         }
+        if let Some(rule::Rule::Recorded { records_hold, .. }) = self.rule.current() {
+            self.records_hold = *records_hold;
+        }
         self.progress.apply(self.rule.current());
         self.call.set_stopped(self.progress.track().is_none());
         self.status.report(self.progress.status_change());
@@ -103,6 +110,7 @@ impl Recorder {
     pub(super) fn wanted(&self) -> Wanted {
         Wanted {
             recording: self.progress.track(),
+            records_hold: self.records_hold,
             announcement: self.progress.announcement().cloned(),
             delays_join: self.progress.delays_join(),
             acknowledged: [self.call.stored(), self.voicemail.stored()].concat(),

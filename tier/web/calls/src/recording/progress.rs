@@ -111,7 +111,7 @@ impl Progress {
                 Phase::AwaitingRule { until: Instant::now() + RULE_WAIT_MAX }
             }
             (Phase::Idle | Phase::AwaitingRule { .. }, Some(rule)) => first_phase(rule),
-            (Phase::Stopped, Some(Rule::RecordedAfter(_))) => Phase::Recording { track: Track::new_id() },
+            (Phase::Stopped, Some(Rule::Recorded { .. })) => Phase::Recording { track: Track::new_id() },
             _ => return,
         };
         self.may_await_rule = false;
@@ -197,7 +197,7 @@ fn first_phase(rule: &Rule) -> Phase {
     match rule {
         Rule::NotRecorded | Rule::NoQueue => Phase::Idle,
         Rule::Impossible(reason) => Phase::Failed(*reason),
-        Rule::RecordedAfter(clip) => Phase::Announcing {
+        Rule::Recorded { announcement: clip, .. } => Phase::Announcing {
             speech: Speech::of(vec![clip.clone()], false),
             until: Instant::now() + 2 * clip.duration() + ANNOUNCEMENT_SLACK,
         },

@@ -19,8 +19,10 @@ pub(super) enum Rule {
     NotRecorded,
     /// No queue decides, so a recording neither starts nor stops.
     NoQueue,
-    /// It is recorded after this announcement.
-    RecordedAfter(Clip),
+    Recorded {
+        announcement: Clip,
+        records_hold: bool,
+    },
     /// It should be recorded, but cannot be for this reason.
     Impossible(Status),
 }
@@ -102,5 +104,6 @@ async fn read(tier: &Tier, id: &ConversationId, route: &Route) -> Result<Rule> {
     }
     let language = runs::language(store, id).await?;
     let clip = prompts::load(tier, &route.domain, &Reference::Name(settings.announcement), &language).await?;
-    Ok(clip.map_or(Rule::Impossible(Status::NoAnnouncement), Rule::RecordedAfter))
+    let recorded = |announcement| Rule::Recorded { announcement, records_hold: settings.records_hold };
+    Ok(clip.map_or(Rule::Impossible(Status::NoAnnouncement), recorded))
 }

@@ -7,6 +7,7 @@ use audio::SAMPLE_RATE;
 use audio::room::Chunk;
 use messages::voice::recordings::Kind;
 use messages::voice::recordings::live::{self, Added, LATE_PARTS_MAX, TrackPosition};
+use messages::voice::recordings::parts::Encoding;
 use messages::{ConversationId, Store};
 use std::sync::Arc;
 use std::time::Duration;
@@ -17,6 +18,8 @@ use web_base::{Result, Tier};
 
 /// An embedded media server dies with this instance, so nothing else has a copy of the backlog.
 const EMBEDDED_PART_SAMPLES: usize = 4 * SAMPLE_RATE as usize;
+/// A larger backlog is not compressed, so that an instance without spare processor time catches up and loses nothing.
+const COMPRESSED_BACKLOG_SAMPLES_MAX: usize = 3 * PART_SAMPLES;
 /// With a bucket, a writer mostly waits for the network.
 const WRITERS_MAX: usize = 16;
 /// The other connections are left to messages, and to the renewal of leases.
@@ -156,7 +159,10 @@ impl Writer {
         };
         let start = TrackPosition { track: part.recording, offset: part.offset };
         let end = part.offset + part.said.len() as u64;
-        let added = live::add(&WriteLimit::of(&self.tier).store, &self.id, self.kind, start, &audio).await?;
+        let is_behind = self.state.borrow().backlog.samples() > COMPRESSED_BACKLOG_SAMPLES_MAX;
+        let encoding = if is_behind { Encoding::MuLaw } else { Encoding::Opus };
+        let store = &WriteLimit::of(&self.tier).store;
+        let added = live::add(store, &self.id, self.kind, start, audio, encoding).await?;
         if added == Added::Until(end) {
             metrics::count_stored(part.said.len());
         }

@@ -1,9 +1,10 @@
 //! The parties in a room, and how the audio of each travels.
 
+use super::key_copies::KeyCopies;
 use crate::browser::is_browser;
 use audio::room::ParticipantId;
 use audio::{Codec, Format, LocalEndpoint, RemoteEndpoint};
-use media::Connection;
+use media::{Connection, MissingAudio};
 use messages::encryption;
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -25,6 +26,11 @@ pub(crate) struct Member {
     /// Takes the answer to a browser's offer.
     pub(super) reply: Option<oneshot::Sender<String>>,
     pub(super) has_sent_audio: bool,
+    /// Why its audio does not arrive at the moment, and since when that counts.
+    pub(super) missing_audio: Option<(MissingAudio, Instant)>,
+    /// Whether the line's log tells of its missing audio.
+    pub(super) was_missed: bool,
+    pub(super) keys: KeyCopies,
     added_at: Instant,
 }
 
@@ -36,6 +42,9 @@ impl Member {
             advertised: None,
             reply: None,
             has_sent_audio: false,
+            missing_audio: None,
+            was_missed: false,
+            keys: KeyCopies::default(),
             added_at: Instant::now(),
         }
     }
@@ -50,7 +59,19 @@ impl Member {
 
     /// Whether it is a phone whose address is known.
     pub(super) fn has_address(&self) -> bool {
-        matches!(self.connection, Some(Connection::Rtp { remote: Some(_) }))
+        self.remote().is_some()
+    }
+
+    pub(super) fn remote(&self) -> Option<RemoteEndpoint> {
+        match self.connection {
+            Some(Connection::Rtp { remote }) => remote,
+            _ => None,
+        }
+    }
+
+    /// Another cause does not restart the time.
+    pub(super) fn note_missing_audio(&mut self, cause: MissingAudio) {
+        self.missing_audio = Some((cause, self.missing_audio.map_or_else(Instant::now, |(_, since)| since)));
     }
 }
 
@@ -64,8 +85,8 @@ impl Members {
         self.by_party.get(&party).map(|member| member.id)
     }
 
-    pub(super) fn party_of(&self, id: ParticipantId) -> Option<Party> {
-        self.by_party.iter().find(|(_, member)| member.id == id).map(|(party, _)| *party)
+    pub(super) fn find(&mut self, id: ParticipantId) -> Option<(Party, &mut Member)> {
+        self.by_party.iter_mut().find(|(_, member)| member.id == id).map(|(party, member)| (*party, member))
     }
 
     pub(super) fn browsers(&self) -> impl Iterator<Item = Party> {

@@ -1,11 +1,16 @@
 //! Composes a room's settings from the call's plan and from what its flow, queue and recorder want.
 
 use super::{Members, Plan};
+use crate::browser::is_browser;
 use crate::prompts::Speech;
 use crate::{queue_audio, recording, spoken};
 use audio::Clip;
 use audio::room::{Listening, Recording, Settings, Sound};
+use std::time::Duration;
 use voice::Party;
+
+/// After so long without a browser's audio, those who talk with it hear music. A page reloads faster.
+const DEAD_AIR_MAX: Duration = Duration::from_secs(3);
 
 pub(super) struct Mix<'a> {
     pub(super) plan: &'a Plan,
@@ -55,6 +60,22 @@ impl Mix<'_> {
             || member.is_some_and(|member| member.has_address() && member.has_sent_audio)
     }
 
+    fn missing_audio_for(&self, speaker: Party) -> Option<Duration> {
+        Some(self.members.by_party.get(&speaker)?.missing_audio?.1.elapsed())
+    }
+
+    /// We play the ringing whenever the network plays nothing (RFC 3960, section 3.2).
+    fn rings_silently(&self, speaker: Party) -> bool {
+        let has_stopped = !self.plan.answered.contains(&speaker) && self.missing_audio_for(speaker).is_some();
+        has_stopped || !self.is_audible(speaker)
+    }
+
+    /// A SIP phone may only be muted when it sends nothing, but a browser then still sends silence.
+    fn has_dropped_out(&self, speaker: Party) -> bool {
+        let is_talking_browser = is_browser(speaker) && self.plan.answered.contains(&speaker);
+        is_talking_browser && self.missing_audio_for(speaker) >= Some(DEAD_AIR_MAX)
+    }
+
     /// Nobody talks with the customer before the announcement of the recording has ended.
     fn must_wait(&self, listener: Party, speaker: Party) -> bool {
         let is_talk = self.plan.answered.contains(&speaker) && !self.plan.is_ending;
@@ -82,8 +103,13 @@ impl Mix<'_> {
 
     fn music(&self, listener: Party) -> Option<Sound> {
         if !self.is_alone(listener) {
-            let hears_audio = self.plan.heard_by(listener).any(|speaker| self.is_audible(speaker));
-            (!hears_audio).then_some(Sound::Ringback)
+            if self.plan.heard_by(listener).all(|speaker| self.has_dropped_out(speaker)) {
+                return Some(self.queue.music.clone().unwrap_or(Sound::Melody));
+            }
+            self.plan
+                .heard_by(listener)
+                .all(|speaker| self.rings_silently(speaker))
+                .then_some(Sound::Ringback)
         } else if self.is_customer(listener) {
             self.queue.music.clone().filter(|_| self.hears_queue(listener))
         } else {
@@ -95,9 +121,14 @@ impl Mix<'_> {
     fn recording(&self) -> Option<Recording> {
         let participant = self.members.id_of(self.plan.customer?)?;
         if let Some(id) = self.flow.voicemail {
-            return Some(Recording { id, participant, is_paused: false });
+            return Some(Recording { id, participant, is_paused: false, skips_hold: false });
         }
         let track = self.recorder.recording.as_ref().filter(|_| !self.plan.is_ending)?;
-        Some(Recording { id: track.id, participant, is_paused: track.is_paused })
+        Some(Recording {
+            id: track.id,
+            participant,
+            is_paused: track.is_paused,
+            skips_hold: !self.recorder.records_hold,
+        })
     }
 }

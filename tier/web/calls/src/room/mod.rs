@@ -3,6 +3,8 @@
 //! The call says who is to hear whom, in a [`Plan`]. A separate task adds prompts, music and recording, and moves the room
 //! when its server fails. That task never reads the store or the cluster, so their outages do not touch the audio.
 
+mod audio_check;
+mod key_copies;
 mod members;
 mod mix;
 mod placement;
@@ -17,8 +19,10 @@ pub(super) use plan::Plan;
 use super::browser::Browsers;
 use super::shared::Shared;
 use audio::room::ParticipantId;
+use audio_check::AudioCheck;
 use media::{Room, RoomAddress};
 use messages::ConversationId;
+use messages::voice::calls::{AudioQuality, AudioSide};
 use sources::Sources;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -42,6 +46,7 @@ pub(super) struct Status {
     pub(super) participants: BTreeMap<Party, ParticipantId>,
     /// The call is ending, and its flow has nothing more to say.
     pub(super) has_said_goodbye: bool,
+    pub(super) side_without_audio: AudioSide,
     pub(super) loss: Option<Loss>,
 }
 
@@ -60,7 +65,7 @@ pub(super) struct CallRoom {
     commands: mpsc::UnboundedSender<Command>,
     status: watch::Receiver<Status>,
     plan: Option<Plan>,
-    task: JoinHandle<()>,
+    task: JoinHandle<Vec<AudioQuality>>,
 }
 
 impl CallRoom {
@@ -78,6 +83,7 @@ impl CallRoom {
             address: room.address().clone(),
             participants: members.participants(),
             has_said_goodbye: false,
+            side_without_audio: AudioSide::None,
             loss: None,
         });
         // This comes before the task starts, which reports the browsers that are connected.
@@ -87,6 +93,7 @@ impl CallRoom {
             sources: Sources::start(shared, id, &room),
             room,
             members,
+            audio_check: AudioCheck::default(),
             browsers: browsers.clone(),
             call,
             status: status_sender,
@@ -137,11 +144,11 @@ impl CallRoom {
         }
     }
 
-    /// Returns when the rest of the recording is stored.
-    pub(super) async fn close(self) {
+    /// Returns what was measured, when the rest of the recording is stored.
+    pub(super) async fn close(self) -> Vec<AudioQuality> {
         self.browsers.finish();
         self.send(Command::Close);
-        let _ = self.task.await;
+        self.task.await.unwrap_or_default()
     }
 
     /// Leaves the room and its parties to a successor.

@@ -11,11 +11,13 @@ pub(crate) struct Plan {
     pub customer: Option<Party>,
     /// The phone of the agent who attends to the customer.
     pub agent: Option<Party>,
+    /// That agent's id; empty if there is none.
+    pub agent_id: String,
     /// The parties that have answered.
     pub answered: BTreeSet<Party>,
     /// Who hears whom. A party that still rings is heard as ringback, or as what its network plays.
     pub hears: BTreeMap<Party, BTreeSet<Party>>,
-    /// The customer and the outside numbers, which get the keys that staff press.
+    /// The customer and the outside numbers, which get the keys of those whom they hear.
     pub outsiders: BTreeSet<Party>,
     /// The conversation is over, and the customer only hears a closing message or talks to an outside number.
     pub is_ending: bool,
@@ -26,11 +28,8 @@ impl Plan {
         self.hears.get(&listener).into_iter().flatten().copied()
     }
 
-    /// The parties that get a party's keys. The customer's go on only after a transfer to an outside number.
+    /// The parties that get a party's keys. So a customer can use the menu of an outside number, such as a payment line.
     pub(super) fn key_receivers(&self, sender: Party) -> Vec<Party> {
-        if self.outsiders.contains(&sender) && !self.is_ending {
-            return Vec::new();
-        }
         let hears_sender = |outsider: &Party| self.heard_by(*outsider).any(|party| party == sender);
         self.outsiders.iter().copied().filter(hears_sender).collect()
     }

@@ -1,5 +1,6 @@
 //! The flow, the queue and the recorder of a call, which all follow the same situation and events.
 
+use super::audio_check::AudioCheck;
 use super::mix::Mix;
 use super::{Members, Plan};
 use crate::queue_audio::QueueAudio;
@@ -76,11 +77,13 @@ impl Sources {
         self.acknowledged = stored;
     }
 
-    /// Closes a room, and takes the last chunks of its recording.
-    pub(super) async fn close(&mut self, room: Room) {
+    /// Closes a room, and takes the last chunks of its recording and its measurements.
+    pub(super) async fn close(&mut self, room: Room, audio_check: &mut AudioCheck) {
         for event in room.close().await {
-            if matches!(event, RoomEvent::Recorded(_)) {
-                self.note(&event);
+            match event {
+                RoomEvent::Recorded(_) => self.note(&event),
+                RoomEvent::Measured { of, measurement } => audio_check.add(of, measurement),
+                _ => {}
             }
         }
     }

@@ -1,15 +1,22 @@
-//! The recordings of a call, for archives and speech analytics.
+//! The recordings of a call, for archives, speech analytics and payment systems.
 
-use super::conversations::readable;
+use super::conversations::{changeable, readable};
 use crate::call::Call;
-use crate::operation::Download;
+use crate::operation::{Download, NoContent};
 use crate::paging::{Page, Paging, Unfiltered};
 use crate::values::{NoInput, Time, choices, outputs};
+use messages::base::signals::Topic;
+use messages::voice::calls;
+use messages::voice::recordings::live::{self, Requester, Status};
 use messages::voice::recordings::{self, Kind, Recording as StoredRecording, State, to_ms};
+use std::time::Duration;
 use web_base::http::Client;
 use web_base::{Problem, Result};
 use web_staff::calls::recordings::wav_file::WavFile;
 use web_staff::calls::recordings::{access, download};
+
+/// The time for the media server to confirm a pause or its end.
+const CONFIRMATION_MAX: Duration = Duration::from_secs(10);
 
 choices! {
     /// `open`: it is still being stored. `finished`: it can be downloaded. `expired`, `deleted`: its audio is gone.
@@ -64,4 +71,31 @@ pub(crate) async fn audio(call: &Call, _: NoInput) -> Result<Download> {
     let reader = Client::app(&call.key.account, &call.key.id);
     let whole = 0..WavFile::of(&recording).size();
     Ok(Download(download::bytes(&call.caller, &reader, &recording, whole).await?))
+}
+
+pub(crate) async fn pause(call: &Call, _: NoInput) -> Result<NoContent> {
+    set_paused(call, true).await
+}
+
+pub(crate) async fn resume(call: &Call, _: NoInput) -> Result<NoContent> {
+    set_paused(call, false).await
+}
+
+/// A payment system asks for the card number when this succeeds, so it waits for the media server.
+async fn set_paused(call: &Call, is_paused: bool) -> Result<NoContent> {
+    let conversation = changeable(call).await?;
+    let tx = call.store().begin().await?;
+    live::request_pause(&tx, &conversation.id, Requester::ApiKey(&call.caller.user.name), is_paused).await?;
+    tx.commit().await?;
+    let wanted = if is_paused { Status::Paused } else { Status::Recording };
+    let mut signals = call.store().subscribe(Topic::Thread(&conversation.thread));
+    let confirmation = async {
+        while calls::get(call.store(), &conversation.id).await?.recording != wanted {
+            signals.changed().await;
+        }
+        Ok(NoContent)
+    };
+    let unconfirmed =
+        |_| Problem::unavailable("the media server has not confirmed the change: send the request again");
+    tokio::time::timeout(CONFIRMATION_MAX, confirmation).await.map_err(unconfirmed)?
 }

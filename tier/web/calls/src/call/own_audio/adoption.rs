@@ -124,6 +124,6 @@ impl Call {
         self.finish(Some(Ending::Here(Outcome::Interrupted, Side::System))).await;
         recorder.finish().await;
         // If this fails, the next switchboard sends a needless BYE.
-        let _ = with_timeout(Record { shared: &self.shared, id: &self.id }.clear_room()).await;
+        let _ = with_timeout(Record { shared: &self.shared, id: &self.id }.clear_room(&[])).await;
     }
 }

@@ -29,9 +29,9 @@ impl OwnAudio {
     }
 
     pub(in crate::call) async fn close(self, record: &Record<'_>) {
-        tokio::join!(self.room.close(), self.conference.finish());
+        let (audio_quality, ()) = tokio::join!(self.room.close(), self.conference.finish());
         // If this fails, the next switchboard adopts the call only to end it.
-        let _ = with_timeout(record.clear_room()).await;
+        let _ = with_timeout(record.clear_room(&audio_quality)).await;
     }
 }
 

@@ -9,6 +9,7 @@ mod saving;
 use super::Call;
 use crate::browser::{self, Purpose};
 use crate::conference::Conference;
+use crate::records::Record;
 use crate::room::{self, CallRoom, Members, OPENING_WAIT_MAX};
 use crate::shared::with_timeout;
 use media::Room;
@@ -117,6 +118,25 @@ impl Call {
             room.browsers.attach_simulated(party);
         }
         Ok(party)
+    }
+
+    /// Whether the desk has yet to learn that a side's audio is missing, or is back.
+    pub(super) fn has_unreported_audio(&self) -> bool {
+        let call = &self.known.call_state.call;
+        let differs = |audio: &OwnAudio| audio.room.status().side_without_audio != call.side_without_audio;
+        !call.is_over() && self.audio.as_ref().is_some_and(differs)
+    }
+
+    pub(super) async fn report_audio(&mut self) -> Result {
+        let Some(side) = self.audio.as_ref().map(|audio| audio.room.status().side_without_audio) else {
+            return Ok(());
+        };
+        let shared = Arc::clone(&self.shared);
+        let id = self.id.clone();
+        let record = Record { shared: &shared, id: &id };
+        self.meanwhile(with_timeout(record.note_missing_audio(side))).await.transpose()?;
+        self.known.call_state.call.side_without_audio = side;
+        Ok(())
     }
 
     pub(super) async fn hang_up_party(&self, party: Party, reason: Reason) {

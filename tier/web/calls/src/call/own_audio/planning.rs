@@ -12,10 +12,10 @@ impl Call {
     /// `attendant` is the agent who is on the phone for the customer.
     pub(in crate::call) fn update_room(&mut self, progress: Progress, attendant: Option<&str>) {
         let Some(audio) = &self.audio else { return };
-        let agent = self.party_states.talker().or(attendant);
-        let agent = agent.and_then(|agent| self.party_states.phones.get(agent)?.party.ok());
+        let agent_id = self.party_states.talker().or(attendant);
+        let agent = agent_id.and_then(|agent| self.party_states.phones.get(agent)?.party.ok());
         let situation = audio.is_informed.then(|| self.situation(progress, agent.is_some()));
-        let plan = self.plan(audio, agent);
+        let plan = Plan { agent_id: agent_id.unwrap_or_default().to_owned(), ..self.plan(audio, agent) };
         let Some(audio) = &mut self.audio else { return };
         if let Some(situation) = &situation {
             audio.conference.follow(situation);
@@ -55,6 +55,7 @@ impl Call {
             situation: None,
             customer,
             agent,
+            agent_id: String::new(),
             answered: lines.filter(|line| line.is_up()).filter_map(|line| line.party.ok()).collect(),
             hears,
             outsiders: audio.outside_guests().chain(customer).collect(),

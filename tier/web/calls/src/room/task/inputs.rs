@@ -2,10 +2,12 @@
 
 use super::RoomTask;
 use crate::browser::{Request, is_browser};
+use crate::room::key_copies::KeyPath;
 use crate::room::{Member, placement};
 use audio::room::ParticipantId;
 use audio::{Key, LocalEndpoint};
-use media::{Connection, RoomEvent};
+use media::{Connection, MissingAudio, RoomEvent};
+use tokio::time::Instant;
 use voice::{Event, Party, Refusal, Ring};
 
 impl RoomTask {
@@ -42,7 +44,7 @@ impl RoomTask {
     pub(super) fn note_party_event(&mut self, event: &Event) {
         match *event {
             Event::Media { party, remote } => self.members.set_remote(party, remote),
-            Event::Key { party, key } => self.note_keys(party, &[key]),
+            Event::Key { party, key } => self.note_key(party, key, KeyPath::Signalling),
             Event::Ended { party, .. } => drop(self.members.by_party.remove(&party)),
             _ => {}
         }
@@ -63,15 +65,20 @@ impl RoomTask {
     pub(super) fn note_room_event(&mut self, event: &RoomEvent) {
         match *event {
             RoomEvent::Key { from, key } => {
-                if let Some(party) = self.members.party_of(from) {
-                    self.note_keys(party, &[key]);
+                if let Some((party, _)) = self.members.find(from) {
+                    self.note_key(party, key, KeyPath::Audio);
                 }
             }
             RoomEvent::Played { to, .. } if self.customer_id() != Some(to) => {}
             RoomEvent::Played { .. } | RoomEvent::Recorded(_) => self.sources.note(event),
             RoomEvent::Connected(id) => self.note_connection(id, true),
-            // A muted phone may send nothing, so silence alone ends no call.
-            RoomEvent::TimedOut(_) => {}
+            // A muted phone may send nothing, so this ends no call.
+            RoomEvent::AudioMissing { from, cause } => {
+                if let Some((_, member)) = self.members.find(from) {
+                    member.note_missing_audio(cause);
+                }
+            }
+            RoomEvent::Measured { of, measurement } => self.audio_check.add(of, measurement),
             RoomEvent::Disconnected(id) => self.note_connection(id, false),
             RoomEvent::Draining => self.note_error(media::Error::Draining),
             RoomEvent::Lost => self.note_error(media::Error::Lost),
@@ -84,9 +91,21 @@ impl RoomTask {
     }
 
     fn note_connection(&mut self, id: ParticipantId, is_connected: bool) {
-        let Some(party) = self.members.party_of(id) else { return };
-        self.members.by_party.entry(party).and_modify(|member| member.has_sent_audio |= is_connected);
+        let Some((party, member)) = self.members.find(id) else { return };
+        if is_connected {
+            member.has_sent_audio = true;
+            member.missing_audio = None;
+        } else {
+            member.note_missing_audio(MissingAudio::Stopped);
+        }
         self.browsers.set_connected(party, is_connected);
+    }
+
+    fn note_key(&mut self, sender: Party, key: Key, path: KeyPath) {
+        let member = self.members.by_party.get_mut(&sender);
+        if member.is_some_and(|member| member.keys.is_new(key, path, Instant::now())) {
+            self.note_keys(sender, &[key]);
+        }
     }
 
     fn note_keys(&mut self, sender: Party, keys: &[Key]) {

@@ -3,12 +3,14 @@
 mod inputs;
 mod moving;
 
+use super::audio_check::AudioCheck;
 use super::sources::Sources;
 use super::{Command, Loss, Members, Plan, Status, placement};
 use crate::browser::{Browsers, Request};
 use crate::shared::{PAUSE, Shared};
 use crate::situation::Situation;
 use media::{Connection, Endpoints, Room, RoomState};
+use messages::voice::calls::{AudioQuality, AudioSide};
 use moving::PlannedMove;
 use std::sync::Arc;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender};
@@ -21,6 +23,7 @@ pub(super) struct RoomTask {
     pub(super) room: Room,
     pub(super) members: Members,
     pub(super) sources: Sources,
+    pub(super) audio_check: AudioCheck,
     pub(super) browsers: Browsers,
     pub(super) call: UnboundedSender<Event>,
     pub(super) status: watch::Sender<Status>,
@@ -36,7 +39,7 @@ impl RoomTask {
         mut self,
         mut commands: UnboundedReceiver<Command>,
         mut requests: UnboundedReceiver<Request>,
-    ) {
+    ) -> Vec<AudioQuality> {
         loop {
             let wake_at = self.planned_move.map_or(Instant::now() + PAUSE, |planned| planned.at);
             tokio::select! {
@@ -47,7 +50,7 @@ impl RoomTask {
                     Some(Command::Ring(ring, reply)) => drop(reply.send(self.ring(ring).await)),
                     Some(Command::Note(event)) => self.note_party_event(&event),
                     Some(Command::Close) => return self.close().await,
-                    None => return self.hand_over().await,
+                    None => break,
                 },
                 event = self.room.next_event(), if self.plan.is_some() => self.note_room_event(&event),
                 Some(request) = requests.recv() => self.note_request(request),
@@ -60,6 +63,8 @@ impl RoomTask {
                 self.publish();
             }
         }
+        self.hand_over().await;
+        Vec::new()
     }
 
     fn is_lost(&self) -> bool {
@@ -133,12 +138,15 @@ impl RoomTask {
         self.shared.dialer.hang_up(party, Reason::Unavailable).await;
     }
 
-    fn publish(&self) {
+    fn publish(&mut self) {
+        let review = |plan| self.audio_check.review(&self.shared, plan, &mut self.members);
+        let side_without_audio = self.plan.as_ref().map_or(AudioSide::None, review);
         let is_ending = self.plan.as_ref().is_some_and(|plan| plan.is_ending);
         let status = Status {
             address: self.room.address().clone(),
             participants: self.members.participants(),
             has_said_goodbye: is_ending && !self.sources.has_more_to_say(),
+            side_without_audio,
             loss: self.status.borrow().loss,
         };
         if *self.status.borrow() != status {
@@ -146,15 +154,16 @@ impl RoomTask {
         }
     }
 
-    async fn close(mut self) {
-        self.sources.close(self.room).await;
+    async fn close(mut self) -> Vec<AudioQuality> {
+        self.sources.close(self.room, &mut self.audio_check).await;
         self.sources.finish().await;
+        self.audio_check.into_sides()
     }
 
     async fn hand_over(mut self) {
         // No other instance can attach to an embedded server.
         if self.shared.tier.media.is_embedded() {
-            self.sources.close(self.room).await;
+            self.sources.close(self.room, &mut self.audio_check).await;
         } else {
             drop(self.room);
         }

@@ -79,7 +79,7 @@ impl RoomTask {
     async fn move_to(&mut self, room: Room, reason: MoveReason) {
         let previous = std::mem::replace(&mut self.room, room);
         match reason {
-            MoveReason::Draining => self.sources.close(previous).await,
+            MoveReason::Draining => self.sources.close(previous, &mut self.audio_check).await,
             // The server may only be frozen, and is not waited for.
             MoveReason::Lost => drop(tokio::spawn(previous.close())),
         }

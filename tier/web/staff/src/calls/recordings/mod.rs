@@ -120,7 +120,7 @@ async fn resume(caller: &Caller, request: RecordedConversation) -> Result<Nothin
 async fn request_pause(caller: &Caller, id: &ConversationId, is_paused: bool) -> Result<Nothing> {
     check_in_workspace(caller, id).await?;
     let tx = caller.store().begin().await?;
-    live::request_pause(&tx, id, caller.agent(), is_paused).await?;
+    live::request_pause(&tx, id, live::Requester::Agent(caller.agent()), is_paused).await?;
     done(tx).await
 }
 

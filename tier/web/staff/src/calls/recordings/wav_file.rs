@@ -1,6 +1,6 @@
 //! A recording as a 16-bit WAV file, which every browser plays. It is made while it is read.
 
-use audio::{g711, wav};
+use audio::wav;
 use axum::body::Bytes;
 use futures::stream::{self, BoxStream};
 use futures::{StreamExt, TryStreamExt};
@@ -39,7 +39,7 @@ impl<'a> WavFile<'a> {
         });
         let mut position = HEADER_BYTES + first * self.frame_bytes;
         let audio = parts.map_ok(move |part| {
-            let bytes: Vec<u8> = g711::decode(&part).into_iter().flat_map(i16::to_le_bytes).collect();
+            let bytes: Vec<u8> = part.into_iter().flat_map(i16::to_le_bytes).collect();
             let start = position;
             position += bytes.len() as u64;
             cut(bytes, start, &wanted)

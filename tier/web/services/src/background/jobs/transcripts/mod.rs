@@ -3,7 +3,7 @@
 mod turns;
 
 use super::retry;
-use audio::{g711, wav};
+use audio::wav;
 use bots::remote::speech::{Segment, Transcript};
 use bots::{Cause, Failure};
 use messages::accounts::daily_limits::{self, Spending};
@@ -140,8 +140,7 @@ async fn read_section(store: &Store, recording: &Recording) -> Result<Vec<Vec<i1
     let count = recording.kind.channels();
     let mut channels: Vec<Vec<i16>> = vec![Vec::new(); count];
     let mut reader = AudioReader::open(store, recording, start..end).await?;
-    while let Some(part) = reader.next().await? {
-        let samples = g711::decode(&part);
+    while let Some(samples) = reader.next().await? {
         for (index, channel) in channels.iter_mut().enumerate() {
             channel.extend(samples.iter().skip(index).step_by(count));
         }
