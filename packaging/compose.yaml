@@ -6,6 +6,7 @@
 #
 # Browsers warn of the pages' certificate until they trust: docker compose exec web cat /run/centralita/ca.crt
 # For calls through a trunk, set CENTRALITA_MEDIA_HOST to this machine's address: docs/operate/media-servers.md
+# For agents behind strict firewalls, start coturn and set CENTRALITA_TURN_SERVERS: docs/operate/turn.md
 # Keep a copy of the volume `authority`: without its messages.key no message can be read.
 name: centralita
 
@@ -87,12 +88,13 @@ services:
         [ -f postgres.password ] || password | put postgres.password 600
         [ -f store.password ] || password | put store.password 600
         [ -f media.secret ] || password | put media.secret 600
+        [ -f turn.secret ] || password | put turn.secret 600
         centralita certs web --name media --dir . --host media
         centralita certs node --dir . --host node1,node2,node3
         centralita certs web --dir . --host 127.0.0.1,localhost,web
 
         for file in ca.crt keys.json node.crt node.key; do put "/node/$$file" 640 <"$$file"; done
-        for file in ca.crt keys.json web.crt web.key tier.key messages.key media.secret; do put "/web/$$file" 640 <"$$file"; done
+        for file in ca.crt keys.json web.crt web.key tier.key messages.key media.secret turn.secret; do put "/web/$$file" 640 <"$$file"; done
         for file in ca.crt keys.json media.crt media.key media.secret; do put "/media-server/$$file" 640 <"$$file"; done
         store=$$(cat store.password)
         printf '%s\n' \
@@ -161,6 +163,8 @@ services:
       CENTRALITA_TOKEN_SIGNING_KEY: /run/centralita/tier.key
       CENTRALITA_MEDIA_SERVERS: media:7490
       CENTRALITA_MEDIA_SECRET_FILE: /run/centralita/media.secret
+      CENTRALITA_TURN_SERVERS: "${CENTRALITA_TURN_SERVERS:-}"
+      CENTRALITA_TURN_SECRET_FILE: /run/centralita/turn.secret
 
   # Docker starts a process for each published port, so the range is small. Each SIP phone or caller takes two ports.
   media:

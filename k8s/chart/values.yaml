@@ -24,6 +24,8 @@ secrets:
   store: centralita-store # url: postgres://...; for an access key to web.files also access-key-id, secret-access-key
   # Optional: a public certificate for browsers.
   publicTls: "" # tls.crt, tls.key
+  # Needed with web.turnServers.
+  turn: centralita-turn # turn.secret
   # Needed with web.oidc.
   oidc: centralita-oidc # client-secret
   # Optional: the account for the product's own mails.
@@ -66,6 +68,8 @@ web:
   proxies: []
   # Private networks that webhooks, providers, mail servers and telephone exchanges may be in.
   privateNetworks: []
+  # Optional relays for agents behind strict firewalls, such as "turns:turn.example.com:443": docs/operate/turn.md
+  turnServers: []
   # Optional single sign-on: issuer and clientId; optionally clientAuth and trustEmail.
   oidc: {}
   # Optional: a Secret whose ca.crt verifies PostgreSQL, in addition to the public authorities.

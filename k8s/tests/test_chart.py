@@ -228,6 +228,13 @@ def test_media_servers_exist_only_when_enabled_and_get_no_key_of_the_data() -> N
     assert files == {"media.secret", "tls.crt", "tls.key", "ca.crt", "keys.json"}
 
 
+def test_web_pods_get_the_turn_secret_only_with_turn_servers() -> None:
+    assert "turn.secret" not in str(render("--set", WEB))
+    web = pods(render("--set", f"{WEB},web.turnServers={{turns:a.example.com:443,turn:b}}"))["centralita-web"]
+    assert variables(web)["CENTRALITA_TURN_SERVERS"] == "turns:a.example.com:443,turn:b"
+    assert variables(web)["CENTRALITA_TURN_SECRET_FILE"] in secret_files(web)
+
+
 def test_a_media_server_behind_nat_advertises_its_machines_public_address() -> None:
     container = pods(render(*VARIANTS["media"]))["centralita-media"]["containers"][0]
     script = container["args"][0].replace("centralita media", "printenv CENTRALITA_MEDIA_PUBLIC_ADDRESS")

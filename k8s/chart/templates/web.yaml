@@ -42,6 +42,10 @@ spec:
             - {name: CENTRALITA_MEDIA_SERVERS, value: "centralita-media.$(POD_NAMESPACE).svc:7490"}
             - {name: CENTRALITA_MEDIA_SECRET_FILE, value: /run/centralita/media.secret}
             {{- end }}
+            {{- with .Values.web.turnServers }}
+            - {name: CENTRALITA_TURN_SERVERS, value: {{ join "," . | quote }}}
+            - {name: CENTRALITA_TURN_SECRET_FILE, value: /run/centralita/turn.secret}
+            {{- end }}
             {{- with $secrets.smtp }}
             - name: CENTRALITA_SMTP
               valueFrom:
@@ -90,6 +94,9 @@ spec:
               {{- end }}
               {{- if (.Values.media).enabled }}
               {{- include "centralita.secret" (list $secrets.media "" "media.secret") | nindent 14 }}
+              {{- end }}
+              {{- if .Values.web.turnServers }}
+              {{- include "centralita.secret" (list ($secrets.turn | default "centralita-turn") "" "turn.secret") | nindent 14 }}
               {{- end }}
               {{- with $secrets.publicTls }}
               {{- include "centralita.secret" (list . "public-" "tls.crt" "tls.key") | nindent 14 }}

@@ -38,7 +38,7 @@ function connect(id) {
   /** @param {string} sdp */
   async function negotiate(sdp) {
     const { answer } = await post("/try/call", { connect: { id, offer: { sdp } } });
-    return answer.sdp;
+    return answer;
   }
   audio = new CallAudio(negotiate, show);
   audio.speak();

@@ -23,7 +23,7 @@ export class CallAudio {
   #closing = new AbortController();
   #changed;
 
-  /** It connects at once, but sends nothing before `speak`. @param {(offer: string) => Promise<string>} negotiate @param {() => void} changed */
+  /** It connects at once, but sends nothing before `speak`. @param {(offer: string) => Promise<Api.BrowserAnswer>} negotiate @param {() => void} changed */
   constructor(negotiate, changed) {
     this.#changed = changed;
     const play = (/** @type {MediaStream} */ stream) => {

@@ -10,7 +10,7 @@ const SAMPLES_KEPT = 6;
 
 /**
  * @typedef {object} Listener
- * @property {(offer: string) => Promise<string>} negotiate gets the media server's answer
+ * @property {(offer: string) => Promise<Api.BrowserAnswer>} negotiate gets the media server's answer
  * @property {(stream: MediaStream) => void} play
  * @property {() => void} changed
  */
@@ -75,8 +75,11 @@ export class Connection {
       const { receiver } = peer.addTransceiver("audio");
       // The media server learns the browser's address from its packets, so the offer needs no candidates.
       const offer = await peer.createOffer();
+      const { sdp, ice_servers } = await this.#listener.negotiate(offer.sdp ?? "");
+      // The browser looks for its paths from the next step on, so it must know the relays before.
+      peer.setConfiguration({ ...peer.getConfiguration(), iceServers: ice_servers });
       await peer.setLocalDescription(offer);
-      await peer.setRemoteDescription({ type: "answer", sdp: await this.#listener.negotiate(offer.sdp ?? "") });
+      await peer.setRemoteDescription({ type: "answer", sdp });
       if (this.#next !== peer) return;
       this.#use(peer);
       this.#listener.play(new MediaStream([receiver.track]));

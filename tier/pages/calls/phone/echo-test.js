@@ -6,6 +6,7 @@ import { t } from "../../lib/text.js";
 import { explain, once } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
 import { CallAudio } from "./call-audio.js";
+import { noteWorkingNetwork } from "./first-call-check.js";
 import { closeMicrophone, openMicrophone } from "./microphone.js";
 import { qualityFigures } from "./quality-sign.js";
 
@@ -35,6 +36,7 @@ export class EchoTest {
     if (!this.#audio) return;
     const problem = this.#problem();
     const { quality } = this.#audio.connection;
+    if (quality) noteWorkingNetwork();
     clearInterval(this.#timer);
     this.#audio.close();
     this.#audio = undefined;
@@ -56,7 +58,7 @@ export class EchoTest {
     const endAt = Date.now() + TEST_MS;
     this.#hasHeardVoice = false;
     this.#audio = new CallAudio(
-      async (sdp) => (await call("browser-phone/echo", { sdp })).sdp,
+      (sdp) => call("browser-phone/echo", { sdp }),
       () => this.#problem() && this.stop(),
     );
     this.#timer = setInterval(() => (Date.now() < endAt ? this.#draw() : this.stop()), DRAW_MS);

@@ -1,6 +1,7 @@
 // Opens the microphone, and says why it cannot be opened.
 
 import "./load-assets.js";
+import { inBrowser } from "../../lib/storage.js";
 import { t } from "../../lib/text.js";
 import { availableChoice } from "./devices.js";
 
@@ -16,6 +17,9 @@ export function closeMicrophone(stream) {
   for (const track of stream?.getTracks() ?? []) track.stop();
 }
 
+/** Whether a microphone has ever worked in this browser. */
+export const hasUsedMicrophone = () => inBrowser.get("has_used_microphone") === true;
+
 /** @param {string} id empty for the system's default */
 const open = (id) => navigator.mediaDevices.getUserMedia({ audio: id ? { deviceId: { exact: id } } : true });
 
@@ -25,6 +29,7 @@ export async function openMicrophone() {
   try {
     const id = await availableChoice("audioinput");
     const stream = await open(id);
+    inBrowser.set("has_used_microphone", true);
     // Firefox and Safari list the devices only once one is open.
     const listedId = await availableChoice("audioinput");
     return listedId === id ? stream : await open(listedId).finally(() => closeMicrophone(stream));

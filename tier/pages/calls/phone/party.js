@@ -109,7 +109,7 @@ export class Party {
     try {
       const answer = await call("browser-phone/connect", { id: this.id, offer });
       this.#takesOver = false;
-      return answer.sdp;
+      return answer;
     } catch (error) {
       if (Problem.of(error).code === "call_in_other_window") this.disconnect();
       throw error;

@@ -7,8 +7,9 @@ import { t } from "../../lib/text.js";
 /** @typedef {import("./quality.js").Quality} Quality */
 
 /** @param {Quality} quality */
-export const qualityFigures = ({ loss, jitterMs, roundTripMs }) =>
-  t("audio_figures", { loss: Math.round(100 * loss), jitter: jitterMs, delay: roundTripMs });
+export const qualityFigures = ({ loss, jitterMs, roundTripMs, isRelayed }) =>
+  t("audio_figures", { loss: Math.round(100 * loss), jitter: jitterMs, delay: roundTripMs }) +
+  (isRelayed ? ` ${t("audio_relayed")}` : "");
 
 /** Three bars, as on a mobile phone. It keeps its place while the quality is unknown. @param {Quality | undefined} quality */
 export function qualitySign(quality) {

@@ -9,7 +9,9 @@ import { button, iconButton } from "../../lib/ui.js";
 import { directory, emit } from "../../shell/session.js";
 import { usesBrowser } from "../agent-phone.js";
 import { callRow, phoneView } from "../call-controls.js";
+import { checkNetwork, checkOnce, findings } from "./first-call-check.js";
 import { keypad } from "./keypad.js";
+import { hasUsedMicrophone } from "./microphone.js";
 import { answer, failure, hasAnswered, offerOf, parties, partyOf } from "./phone.js";
 import { qualitySign } from "./quality-sign.js";
 
@@ -113,14 +115,25 @@ function partyWarning({ audio, isAnswered }) {
   );
 }
 
-/** An agent learns that the page cannot have a microphone before a customer waits for it. */
+/** An agent learns what is wrong with the microphone or the network before a customer waits for it. */
 function generalWarning() {
   const settings = button(t("own_phone"), openSettings);
   if (failure.text) return warning(failure.text, [settings, dismissButton(() => (failure.text = ""))]);
   const needsMicrophone = directory.lines.some((line) => !line.is_simulated && usesBrowser(line.touchpoint));
   if (!needsMicrophone) return null;
   if (!isSecureContext) return warning(t("microphone_needs_https"), settings);
-  return permission?.state === "denied" && warning(t("microphone_denied"), settings);
+  if (permission?.state === "denied") return warning(t("microphone_denied"), settings);
+  // A call shows its own problems.
+  if (parties.size > 0) return null;
+  checkOnce();
+  if (findings.isNetworkBlocked)
+    return warning(
+      t("audio_blocked"),
+      button(t("retry"), () => checkNetwork()),
+    );
+  if (findings.lacksMicrophone) return warning(t("microphone_missing"), settings);
+  if (permission?.state === "granted" || hasUsedMicrophone()) return null;
+  return callRow({ key: "microphone", sign: "microphone", detail: t("microphone_untried"), controls: settings });
 }
 
 phoneView.hasAnswered = hasAnswered;

@@ -43,13 +43,13 @@ const browsers = new Map();
 
 export const needsBrowser = { skip: process.env.SKIP_BROWSER || (!executablePath && "Chromium is not installed") };
 
-/** A page in a browser profile of its own. Pages with the same `flags` share a Chromium. */
-export async function newPage({ flags = [], ...options } = {}) {
+/** A page in a browser profile of its own. Pages with the same `flags` share a Chromium. `wrap` may replace its program. */
+export async function newPage({ flags = [], wrap = (program) => program, ...options } = {}) {
   let browser = browsers.get(flags.join());
   if (!browser) {
     // It takes a second to load, and half of the files need no browser.
     const { chromium } = await import("playwright-core");
-    browser = await chromium.launch({ executablePath, args: [...args, ...flags] });
+    browser = await chromium.launch({ executablePath: wrap(executablePath), args: [...args, ...flags] });
     browsers.set(flags.join(), browser);
     defer(() => browser.close());
   }

@@ -105,8 +105,12 @@ function microphoneFile(pitch, says) {
  * A user's page, whose microphone has a tone, or the WAV file `says`. Only speech passes the browser's voice
  * processing. With `isDenied`, the browser refuses the microphone.
  */
-export async function browserPhone(user, { path = "/desk", pitch = PITCHES.at(-1), says, isDenied, ...options } = {}) {
+export async function browserPhone(
+  user,
+  { path = "/desk", pitch = PITCHES.at(-1), says, isDenied, flags: more = [], ...options } = {},
+) {
   const flags = [
+    ...more,
     "--use-fake-device-for-media-stream",
     `--use-fake-ui-for-media-stream${isDenied ? "=deny" : ""}`,
     `--use-file-for-fake-audio-capture=${microphoneFile(pitch, says)}`,

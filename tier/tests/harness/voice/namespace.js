@@ -60,15 +60,20 @@ export function ownPorts(count = 2) {
 
 /** Drops all packets to a port, as a firewall would, until the returned function is called. */
 export function blockPort(port) {
-  assert.ok(isInside, "ports are blocked only after needsPhones()");
+  return addRules(`pref 5 dport ${port} blackhole`);
+}
+
+/** Adds routing rules that also apply to this machine's own addresses, until the returned function is called. */
+export function addRules(...rules) {
+  assert.ok(isInside, "rules are added only after needsPhones()");
   const rule = (words) => spawnSync("ip", ["rule", ...words.split(" ")]).status;
   // The rule for local addresses comes first, unless it is moved.
   if (rule("add pref 10 table local") === 0) rule("del pref 0");
-  assert.equal(rule(`add pref 5 dport ${port} blackhole`), 0);
-  return () => rule(`del pref 5 dport ${port} blackhole`);
+  for (const words of rules) assert.equal(rule(`add ${words}`), 0, words);
+  return () => rules.map((words) => rule(`del ${words}`));
 }
 
-const ip = (command) => assert.equal(spawnSync("ip", command.split(" ")).status, 0, command);
+export const ip = (command) => assert.equal(spawnSync("ip", command.split(" ")).status, 0, command);
 
 /** Adds an interface that leads nowhere, and returns its address. Firefox makes no WebRTC connection over loopback. */
 export function addInterface() {

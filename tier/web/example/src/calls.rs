@@ -107,7 +107,7 @@ pub(super) async fn act(mut request: Request) -> Result<Response> {
         page::press(store, &user, keys).await?;
     }
     let answer = match connect {
-        Some(offer) => Some(page::connect(store, &user, offer).await?),
+        Some(offer) => Some(page::connect(&request.tier, &user, offer).await?),
         None => None,
     };
     let stored = browser_phones::page::of_simulated_phone(store, &user).await?;

@@ -40,6 +40,8 @@ pub struct Config {
     pub sip_address: Option<IpAddr>,
     /// Where calls have their audio.
     pub media: media::Deployment,
+    /// The relays for browsers behind strict firewalls; optional.
+    pub turn: Option<media::TurnServers>,
     /// The cluster's name: the audience of tokens.
     pub cluster_name: String,
     /// Authorities of the nodes' certificates; `None`: no TLS to the cluster.

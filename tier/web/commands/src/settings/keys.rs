@@ -42,6 +42,11 @@ pub(super) const KEYS: &[Key] = &[
     },
     Key { name: "media_servers", about: "HOST:PORT of media servers, separated by commas; default embedded" },
     Key {
+        name: "turn_servers",
+        about: "URLs of TURN servers for browsers, separated by commas; default none",
+    },
+    Key { name: "turn_secret_file", about: "file with the secret that those TURN servers have" },
+    Key {
         name: "media_listen",
         about: "HOST:PORT at which a media server is controlled; default 127.0.0.1:7490",
     },

@@ -31,6 +31,7 @@ mod tests {
                 "sip_listen" | "sip_address" => " 192.0.2.7",
                 "media_address" | "media_public_address" | "media_latch_networks" => " 192.0.2.7",
                 "media_servers" => "a:1, b:2",
+                "turn_servers" => "turns:a:443, turn:b",
                 "media_listen" => "127.0.0.1:0",
                 "media_rtp_ports" => "20000 - 20099",
                 "media_webrtc_port" | "media_max_calls" | "media_drain_s" => "3",

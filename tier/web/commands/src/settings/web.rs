@@ -1,6 +1,7 @@
 //! The keys of the web tier, which `serve` and `web` share.
 
 use super::media::MediaLayer;
+use media::TurnUrl;
 use messages::{Bucket, BucketName, Location};
 use node::config::{Key, TierLayer, address, text_of};
 use std::net::IpAddr;
@@ -82,6 +83,12 @@ pub struct WebLayer {
     /// Media servers for the audio of calls; every address of a name is one [default: an embedded one].
     #[arg(long, value_name = "HOST:PORT", value_delimiter = ',', value_parser = listed_address)]
     pub media_servers: Option<Vec<String>>,
+    /// TURN servers for browsers behind strict firewalls, as turns:turn.example.com:443 [default: none].
+    #[arg(long, value_name = "URL", value_delimiter = ',')]
+    pub turn_servers: Option<Vec<TurnUrl>>,
+    /// File with the secret from which those servers' credentials are derived.
+    #[arg(long, value_name = "FILE")]
+    pub turn_secret_file: Option<PathBuf>,
     /// The audio of calls.
     #[command(flatten)]
     pub media: MediaLayer,
@@ -148,6 +155,11 @@ impl TierLayer for WebLayer {
                 let names: Result<_, _> = text.split(',').map(listed_address).collect();
                 names.map(|names| self.media_servers = Some(names))
             }
+            "turn_servers" => {
+                let urls: Result<_, _> = text.split(',').map(str::parse).collect();
+                urls.map(|urls| self.turn_servers = Some(urls))
+            }
+            "turn_secret_file" => text_of(text).map(|file| self.turn_secret_file = Some(file.into())),
             _ => return self.media.set(key, text),
         })
     }
@@ -178,6 +190,8 @@ impl TierLayer for WebLayer {
             oidc_client_auth: self.oidc_client_auth.or(below.oidc_client_auth),
             oidc_trust_email: self.oidc_trust_email.or(below.oidc_trust_email),
             media_servers: self.media_servers.or(below.media_servers),
+            turn_servers: self.turn_servers.or(below.turn_servers),
+            turn_secret_file: self.turn_secret_file.or(below.turn_secret_file),
             media: self.media.over(below.media),
         }
     }

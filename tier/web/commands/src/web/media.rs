@@ -3,7 +3,7 @@
 use crate::failure::{Failure, Kind};
 use crate::serve;
 use crate::settings::{MediaLayer, Settings, WebLayer};
-use media::{Deployment, RemoteServers, Secret, Server, ServerSettings};
+use media::{Deployment, RemoteServers, Secret, Server, ServerSettings, TurnServers};
 use node::commands::diagnostics;
 use node::commands::serve::{Signals, start_telemetry};
 use node::config::SecurityLayer;
@@ -114,7 +114,7 @@ async fn start(settings: &Settings, security: &Security) -> Result<(Server, Stri
     }
 }
 
-/// Each phone in a call has a socket, and the usual soft limit is 1,024.
+/// Each phone in a call has two sockets, and the usual soft limit is 1,024.
 fn raise_open_files_limit() {
     let maximum = getrlimit(Resource::Nofile).maximum;
     let _ = setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum });
@@ -130,6 +130,21 @@ pub(super) fn deployment(settings: &Settings) -> Result<Deployment, Failure> {
             authorities: settings.security.tls_ca.clone(),
         }),
     })
+}
+
+/// The secret alone does nothing, so that an installation can have its file before it has a relay.
+pub(super) fn turn_servers(tier: &WebLayer) -> Result<Option<TurnServers>, Failure> {
+    let Some(urls) = tier.turn_servers.clone() else { return Ok(None) };
+    let failure = |problem: String| {
+        Failure::new(Kind::Config, problem).remedy("put the TURN servers' static-auth-secret into that file")
+    };
+    let file = tier
+        .turn_secret_file
+        .as_ref()
+        .ok_or_else(|| failure("turn_servers needs turn_secret_file".into()))?;
+    let text = std::fs::read_to_string(file).map_err(|error| error.to_string());
+    let servers = text.and_then(|text| TurnServers::new(urls, &text));
+    servers.map(Some).map_err(|problem| failure(format!("turn_secret_file {}: {problem}", file.display())))
 }
 
 fn server_settings(settings: &Settings) -> ServerSettings {

@@ -160,6 +160,7 @@ fn configure(settings: &Settings, cluster: Vec<String>) -> Result<Config, Failur
         sip_listen: tier.sip_listen,
         sip_address: tier.sip_address,
         media: media::deployment(settings)?,
+        turn: media::turn_servers(tier)?,
         oidc,
         limits: tier.web_limits.unwrap_or_default(),
         planning_workers: tier.planning_workers,

@@ -88,7 +88,7 @@ async fn parties(caller: &Caller, _: Nothing) -> Result<Vec<BrowserParty>> {
 
 async fn connect(caller: &Caller, request: ConnectBrowser) -> Result<BrowserAnswer> {
     caller.tier.limiter.take(CONNECTIONS, &caller.user.id)?;
-    page::connect(caller.store(), &caller.user.id, request).await
+    page::connect(&caller.tier, &caller.user.id, request).await
 }
 
 async fn answer(caller: &Caller, id: PartyId) -> Result<Nothing> {
