@@ -51,6 +51,58 @@ fn a_caller_is_read_as_networks_write_it() {
 }
 
 #[test]
+fn the_digits_that_networks_send_for_a_withheld_number_are_no_number() {
+    let table = [
+        ("266696687", true),
+        ("+266696687", true),
+        ("+7378742833", true),
+        ("+2562533", true),
+        ("+8656696", true),
+        ("+86282452253", true),
+        ("0000000000", true),
+        ("7378742833", false),
+        ("+34266696687", false),
+        ("0", false),
+    ];
+    for (user, is_withheld) in table {
+        let caller = arrival("sip:centre@us", format!("From: <sip:{user}@pbx>").as_bytes()).caller;
+        assert_eq!(caller.number, (!is_withheld).then(|| number(user)));
+    }
+}
+
+#[test]
+fn standard_headers_with_context_are_passed_on() {
+    let table: [(&str, &[&str]); 9] = [
+        (
+            "Diversion: <sip:+34911@a>;reason=no-answer\r\nDiversion: <tel:+34-900>",
+            &["forwarded-from=+34900", "diversion=<sip:+34911@a>;reason=no-answer, <tel:+34-900>"],
+        ),
+        (
+            "History-Info: <sip:+34900@a>;index=1,<sip:+34910@a;cause=302>;index=1.1",
+            &[
+                "forwarded-from=+34900",
+                "history-info=<sip:+34900@a>;index=1, <sip:+34910@a;cause=302>;index=1.1",
+            ],
+        ),
+        ("History-Info: <sip:+34910@a>;index=1", &["history-info=<sip:+34910@a>;index=1"]),
+        ("Diversion: <sip:+34911@a>, <sip:+34600@a>;privacy=\"full\"", &["diversion=<sip:+34911@a>"]),
+        ("History-Info: <sip:+34600@a?Privacy=history>, <sip:+34910@a>", &["history-info=<sip:+34910@a>"]),
+        ("History-Info: <sip:+34600@a>, <sip:+34910@a>\r\nPrivacy: history", &[]),
+        ("User-to-User: 3132;encoding=hex\r\nX-Menu: 1", &["user-to-user=3132;encoding=hex", "x-menu=1"]),
+        (
+            "P-Asserted-Identity: <sip:+1202;verstat=TN-Validation-Passed@a>",
+            &["verstat=TN-Validation-Passed"],
+        ),
+        ("From: \";verstat=Forged\" <tel:+1202;verstat=No-TN-Validation>", &["verstat=No-TN-Validation"]),
+    ];
+    for (headers, expected) in table {
+        let read = arrival("sip:centre@us", headers.as_bytes()).headers;
+        let read: Vec<_> = read.iter().map(|header| format!("{}={}", header.name, header.value)).collect();
+        assert_eq!(read, expected, "{headers}");
+    }
+}
+
+#[test]
 fn what_was_dialled_is_the_target_unless_that_is_the_account() {
     let table = [("sip:centre@us", "+34910000000"), ("sip:7%231@us", "7#1"), ("tel:+3491", "+3491")];
     for (target, dialled) in table {
