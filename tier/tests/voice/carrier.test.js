@@ -127,7 +127,7 @@ describe("a line at a carrier", needsPhones({ hasNameServer: true }), () => {
 
     const peer = await sipPeer(line.port);
     peer.send(peer.request("INVITE", line.user).replace("c=IN IP4 127.0.0.1", `c=IN IP4 ${UNLISTED}`));
-    assert.match((await logged(firm, line, "unusable_audio")).detail, /127\.0\.0\.2.*--webhook-networks/);
+    assert.match((await logged(firm, line, "unusable_audio")).detail, /127\.0\.0\.2.*media_latch_networks/);
   });
 
   it("accepts TLS connections with a certificate, whose key is checked and never shown", async () => {

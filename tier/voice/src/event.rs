@@ -86,14 +86,14 @@ pub struct Arrival {
     pub caller: Caller,
     /// The number that the caller dialled, or the PBX on the caller's behalf.
     pub dialled: Option<Number>,
-    /// The first 16 headers whose names start with `X-`.
+    /// What standard headers say about the call, and the first 16 headers whose names start with `X-`.
     pub headers: Vec<Header>,
 }
 
 /// A header in which a PBX passes data about a call, such as the choice in a menu.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Header {
-    /// In lower case, with its `x-`: at most 64 letters, digits, `-` and `_`.
+    /// In lower case, with any `x-`: at most 64 letters, digits, `-` and `_`.
     pub name: String,
     /// One line of at most 256 characters.
     pub value: String,
@@ -133,7 +133,8 @@ pub enum Mismatch {
     #[error("the other side names no IP address for its audio that can be used: check its NAT settings")]
     NoAddress,
     #[error(
-        "the other side wants its audio at {0}: check its NAT settings, or list the address in --webhook-networks"
+        "the other side wants its audio at the private address {0}: correct its NAT settings, or have an operator list \
+         the address that its audio comes from in media_latch_networks"
     )]
     PrivateAddress(IpAddr),
 }

@@ -143,7 +143,7 @@ export const staff = {
   "remedy.line_without_audio":
     "Varias llamadas seguidas han quedado en silencio. Pide a quien opera el servidor que abra al troncal los puertos de los servidores de audio y revise media_public_address. Si el audio llega desde otra dirección, debe incluir su red en media_latch_networks.",
   "remedy.unusable_audio":
-    "Activa G.711 u Opus en el troncal y elige su mismo cifrado en «Ajustes». Si indica una dirección privada para el audio, quien opera el servidor debe permitir esa red.",
+    "Activa G.711 u Opus en el troncal y elige su mismo cifrado en «Ajustes». Si indica una dirección privada para el audio, corrige sus ajustes de NAT o pide a quien opera el servidor que incluya en media_latch_networks la dirección de la que llega su audio.",
   "remedy.port_taken":
     "Indica otro puerto en «Ajustes», o ninguno. Si no basta, pide a tu operador que revise sip_listen.",
   "remedy.thread_taken":

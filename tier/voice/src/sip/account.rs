@@ -8,6 +8,7 @@ use ipnet::IpNet;
 use tokio_rustls::rustls::pki_types::ServerName;
 use tokio_rustls::rustls::{ClientConfig, ServerConfig};
 
+use super::RawTrace;
 use crate::{Number, Prefixes};
 
 /// The PBX's address, and our account there. Not `Debug`, for its password.
@@ -29,6 +30,8 @@ pub struct Account {
     pub registers: bool,
     /// Further addresses of the PBX, from which calls are taken too.
     pub other_peers: Vec<Peer>,
+    /// Whether a request may be sent to one of those. Unlike the servers, the caller has not checked them.
+    pub may_reach: Reach,
     /// Our own address. Port 0 takes any free one.
     pub listen: SocketAddr,
     /// The address at which the PBX reaches us, if it is not the local one towards it.
@@ -39,12 +42,15 @@ pub struct Account {
     pub prefixes: Prefixes,
     /// Applied after the prefixes, to the number that is dialled and to the one that is shown.
     pub written: Notation,
-    /// Finds the PBX's addresses again after all of them have failed. With it, `servers` may be empty.
+    /// Finds the PBX's addresses again after all of them have failed, and for an unknown sender.
+    /// With it, `servers` may be empty.
     pub lookup: Option<Lookup>,
     /// With it, a PBX may open TLS connections to our port.
     pub certificate: Option<Arc<ServerConfig>>,
     /// `None` if the audio flows between the phones.
     pub audio: Option<AudioRules>,
+    /// Gets the trace of each call that has ended.
+    pub traces: Option<TraceSink>,
     /// The account at a second trunk. The prefixes of the first apply to both.
     pub second: Option<Box<Account>>,
 }
@@ -52,13 +58,22 @@ pub struct Account {
 /// Resolves and checks the PBX's addresses. It returns none if that fails.
 pub type Lookup = Arc<dyn Fn() -> Pin<Box<dyn Future<Output = Vec<SocketAddr>> + Send>> + Send + Sync>;
 
+/// Whether anything may be sent to an address. A trunk must not direct us into the operator's private network.
+pub type Reach = Arc<dyn Fn(IpAddr) -> bool + Send + Sync>;
+
+/// Takes a trace. It must return at once.
+pub type TraceSink = Arc<dyn Fn(RawTrace) + Send + Sync>;
+
 /// The conditions for audio between a media server and the parties of an account.
 #[derive(Clone)]
 pub struct AudioRules {
     /// Whether it is encrypted.
     pub srtp: Srtp,
-    /// Whether it may be sent to an address. A trunk must not direct it into the operator's private network.
-    pub may_reach: Arc<dyn Fn(IpAddr) -> bool + Send + Sync>,
+    /// Whether it may be sent to an address.
+    pub may_reach: Reach,
+    /// Whether the media server may learn a party's address from its first packet. A party that names an address beyond
+    /// our reach is then taken to be behind NAT.
+    pub latches: bool,
 }
 
 /// The use of SRTP, with its keys in the SDP (RFC 4568).
@@ -111,6 +126,17 @@ pub enum Transport {
         /// The name that the PBX's certificate must have.
         name: ServerName<'static>,
     },
+}
+
+impl Transport {
+    /// As in a `Via`.
+    pub(super) fn name(&self) -> &'static str {
+        match self {
+            Self::Udp => "UDP",
+            Self::Tcp => "TCP",
+            Self::Tls { .. } => "TLS",
+        }
+    }
 }
 
 /// Addresses from which requests are taken.

@@ -1,35 +1,47 @@
-//! Repairs the ACK that rsipstack writes for a 2xx.
+//! Repairs and routes the ACK that rsipstack writes for a 2xx.
 //!
-//! It escapes the user part of the `Contact` and of each route a second time, so that `%2B34` becomes `%252B34`. RFC 3261,
-//! section 12.2.1.1, wants them as they came.
+//! It sends it on the link that the 2xx came by, and takes every route for a loose one. It also escapes the user part of
+//! the `Contact` and of each route a second time, so that `%2B34` becomes `%252B34`.
+//! RFC 3261, section 12.2.1.1, wants them as they came.
 
-use rsipstack::sip::headers::make_header;
-use rsipstack::sip::{Header, Method, SipMessage};
-use rsipstack::transaction::endpoint::MessageInspector;
-use rsipstack::transport::SipAddr;
+use std::io;
+use std::net::SocketAddr;
+use std::sync::Arc;
 
-use super::dialog::verbatim_uri;
+use rsipstack::sip::prelude::HeadersExt;
+use rsipstack::sip::{Method, Request, SipMessage};
 
-pub struct AckRepair;
+use super::message::parser;
+use super::message::route::Routing;
+use super::next_hop;
+use super::stack::Stack;
+use super::transport::{Link, Sending};
 
-impl MessageInspector for AckRepair {
-    fn before_send(&self, mut message: SipMessage, _: Option<&SipAddr>) -> SipMessage {
-        // A verbatim URI has no scheme, so an ACK that is sent again is not repaired twice.
-        if let SipMessage::Request(ack) = &mut message
-            && ack.method == Method::Ack
-            && ack.uri.scheme.is_some()
-        {
-            ack.uri = verbatim_uri(&escaped_once(&ack.uri.to_string()));
-            for route in ack.headers.iter_mut().filter(|header| matches!(header, Header::Route(_))) {
-                *route = make_header("Route", escaped_once(route.value()));
-            }
-        }
-        message
-    }
+pub fn is_owed_for(message: &SipMessage) -> bool {
+    let is_success = matches!(message, SipMessage::Response(response) if (200..300).contains(&response.status_code.code()));
+    is_success && message.cseq_header().and_then(|header| header.method()).ok() == Some(Method::Invite)
+}
 
-    fn after_received(&self, message: SipMessage, _: Option<&SipAddr>) -> SipMessage {
-        message
-    }
+/// The link to give rsipstack with a 2xx, in place of the one that it came by.
+pub async fn link(stack: Arc<Stack>, came_by: Link, peer: SocketAddr) -> Link {
+    Link::of_function(peer, move |bytes| send(stack.clone(), came_by.clone(), bytes)).await
+}
+
+fn send(stack: Arc<Stack>, came_by: Link, bytes: Vec<u8>) -> Sending {
+    Box::pin(async move {
+        let (ack, routing) = repaired(&bytes).ok_or(io::ErrorKind::InvalidData)?;
+        let link = next_hop::link(&stack, &routing, came_by).await;
+        link.0.send(ack.into(), Some(link.peer())).await.map_err(|_| io::ErrorKind::BrokenPipe.into())
+    })
+}
+
+fn repaired(bytes: &[u8]) -> Option<(Request, Routing)> {
+    let SipMessage::Request(mut ack) = parser::parse(bytes)? else { return None };
+    let target = str::from_utf8(bytes.split(|byte| *byte == b' ').nth(1)?).ok()?;
+    let routes: Vec<_> = next_hop::routes_of(&ack).iter().map(|route| escaped_once(route)).collect();
+    let routing = Routing::new(&escaped_once(target), &routes);
+    next_hop::write(&mut ack, &routing);
+    Some((ack, routing))
 }
 
 fn escaped_once(uri: &str) -> String {

@@ -12,6 +12,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::message::parser;
 use super::stack::Stack;
+use super::trace::{Tracer, Way};
 use super::transport::Link;
 
 /// The messages that may wait to be written to a connection.
@@ -32,11 +33,12 @@ pub async fn carry(
     let link = Link::of_stream(sender, peer, closed.clone()).await.ok()?;
     let (reader, writer) = tokio::io::split(stream);
     let reading = read_stream(stack.clone(), reader, link.clone(), peer);
+    let writing = write_stream(stack.tracer.clone(), writer, outgoing, peer);
     stack.spawn(async move {
         let _guard = guard;
         tokio::select! {
             _ = reading => {}
-            _ = write_stream(writer, outgoing) => {}
+            _ = writing => {}
             () = closed.cancelled() => {}
         }
     });
@@ -61,12 +63,16 @@ async fn read_stream(
 }
 
 async fn write_stream(
+    tracer: Arc<Tracer>,
     mut writer: impl AsyncWrite + Unpin,
     mut outgoing: mpsc::Receiver<TransportEvent>,
+    peer: SocketAddr,
 ) -> Option<()> {
     while let TransportEvent::Incoming(message, ..) = outgoing.recv().await? {
+        let bytes = message.to_bytes();
+        tracer.note(Way::Sent, peer, &bytes);
         let writing = async {
-            writer.write_all(&message.to_bytes()).await?;
+            writer.write_all(&bytes).await?;
             writer.flush().await
         };
         timeout(WRITE_TIME, writing).await.ok()?.ok()?;

@@ -10,6 +10,7 @@ use rsipstack::transaction::random_text;
 
 use super::message::address::{self, Address};
 use super::message::parser::{value, values};
+use super::message::route::Routing;
 use super::transport::Link;
 use crate::Trunk;
 
@@ -108,6 +109,15 @@ impl Dialog {
         if let Some(target) = contact(headers) {
             self.target = target;
         }
+    }
+
+    /// Sets the routes of a first request (RFC 3608). The answer replaces them.
+    pub fn preload(&mut self, routes: Vec<String>) {
+        self.routes = routes;
+    }
+
+    pub fn routing(&self) -> Routing {
+        Routing::new(&self.target, &self.routes)
     }
 
     /// The value of `To` in our responses.

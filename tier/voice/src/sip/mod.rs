@@ -13,7 +13,9 @@ mod digest;
 mod engine;
 mod incoming;
 mod input;
+mod lookups;
 mod message;
+mod next_hop;
 mod offer_answer;
 mod outgoing_invite;
 mod random;
@@ -25,18 +27,22 @@ mod stack;
 mod test_call;
 #[cfg(test)]
 mod tests;
+mod trace;
 mod transport;
 mod unknown_senders;
 
 use std::net::SocketAddr;
 use std::sync::Arc;
 
-pub use account::{Account, AudioRules, InvalidPeer, Lookup, Notation, Peer, Srtp, Transport};
+pub use account::{
+    Account, AudioRules, InvalidPeer, Lookup, Notation, Peer, Reach, Srtp, TraceSink, Transport,
+};
 use dialer::{Purpose, SipDialer};
 pub(crate) use message::status::end_of;
 use registration::Registration;
 use sockets::Sockets;
 pub use test_call::test_call;
+pub use trace::{CallTrace, RawTrace, TracedMessage, Way};
 use tracing::Dispatch;
 use tracing::instrument::WithSubscriber;
 

@@ -104,7 +104,7 @@ impl OutgoingInvite {
             } else if !credentials.answer(
                 &self.stack.account,
                 Method::Invite,
-                &self.invite.dialog.target,
+                &self.invite.dialog.routing().uri,
                 &response,
             ) {
                 return Some((transaction, link, response));

@@ -10,16 +10,18 @@ use tokio::time::{Instant, sleep, sleep_until};
 use tokio_util::sync::CancellationToken;
 
 use super::dialog::Dialog;
-use super::digest;
 use super::input::Input;
 use super::message::address::{self, Address};
 use super::message::parser;
 use super::sockets::Sockets;
 use super::stack::Stack;
+use super::{digest, lookups};
 use crate::Fault;
 
-/// A PBX that has restarted has forgotten us for this long at most. It also keeps a NAT's mapping open.
-const REFRESH: Duration = Duration::from_secs(15);
+/// The pause between two OPTIONS. They keep a NAT's mapping open, and show that the server is there.
+const KEEP_ALIVE: Duration = Duration::from_secs(15);
+/// A registrar that has lost us unnoticed has us again after this time at most.
+const RENEWAL_PAUSE_MAX: Duration = Duration::from_secs(300);
 const EXPIRES_S: u32 = 60;
 const EXPIRES_S_MAX: u32 = 86_400;
 const ANSWER_TIME: Duration = Duration::from_secs(8);
@@ -37,7 +39,12 @@ const PAUSE_AFTER_FREEZE: Duration = Duration::from_secs(6);
 pub struct Registration {
     stack: Arc<Stack>,
     dialog: Dialog,
+    options: Dialog,
     expires_s: u32,
+    /// Whether the last OPTIONS has failed. A registrar may ignore them all, so only the first failure is a sign.
+    has_failed_options: bool,
+    /// Our address and port as the server saw them in the last OPTIONS.
+    seen_as: Option<[String; 2]>,
 }
 
 impl Registration {
@@ -45,26 +52,71 @@ impl Registration {
         let host = stack.account.host();
         let own = address::uri(&stack.account.user, &host);
         let server = format!("sip:{host}");
-        let to = if stack.account.registers { own.clone() } else { server.clone() };
-        Self { dialog: Dialog::outgoing(&format!("<{own}>"), &to, server), stack, expires_s: EXPIRES_S }
+        let from = format!("<{own}>");
+        Self {
+            dialog: Dialog::outgoing(&from, &own, server.clone()),
+            options: Dialog::outgoing(&from, &server, server.clone()),
+            stack,
+            expires_s: EXPIRES_S,
+            has_failed_options: false,
+            seen_as: None,
+        }
     }
 
     /// Whether the PBX takes the account. A REGISTER without a `Contact` changes nothing there.
     pub async fn check(&self) -> Result<(), Fault> {
-        let registers = self.stack.account.registers;
-        let draft = self.dialog.draft(if registers { Method::Register } else { Method::Options });
+        let account = &self.stack.account;
+        let draft = if account.registers {
+            self.dialog.draft(Method::Register)
+        } else {
+            self.options.draft(Method::Options)
+        };
         let response = self.stack.ask(&draft, ANSWER_TIME).await.ok_or(Fault::NoAnswer)?;
-        match response.status_code.code() {
-            // Many trunks do not support OPTIONS, but any response shows that they are there.
-            403..=405 | 480 | 484 | 501 if !registers => Ok(()),
-            _ => verdict(&response),
+        let refuses_password =
+            matches!(response.status_code.code(), 401 | 407) && !account.password.is_empty();
+        if account.registers || refuses_password { verdict(&response) } else { sign_of_life(&response) }
+    }
+
+    /// A challenge is a sign of life too, and is not answered.
+    async fn ask_options(&self) -> Result<Response, Fault> {
+        let response = self.stack.ask_once(&self.options.draft(Method::Options), ANSWER_TIME).await;
+        let response = response.ok_or(Fault::NoAnswer)?;
+        sign_of_life(&response).map(|()| response)
+    }
+
+    /// Returns when a renewal is due, or earlier if the registrar may have lost us: it has stopped responding, or a NAT
+    /// has given us another address.
+    async fn keep_alive(&mut self, due: Instant) {
+        loop {
+            let next = due.min(Instant::now() + KEEP_ALIVE);
+            sleep_until(next).await;
+            pause_if_frozen(next).await;
+            let deadline = Instant::now() + ANSWER_TIME;
+            if deadline >= due {
+                return;
+            }
+            let response = self.ask_options().await;
+            pause_if_frozen(deadline).await;
+            let had_failed = std::mem::replace(&mut self.has_failed_options, response.is_err());
+            let is_in_doubt = match response {
+                Ok(response) => {
+                    let via = Address::parse(parser::value(&response.headers, "Via"));
+                    let seen_as =
+                        ["received", "rport"].map(|name| via.parameter(name).unwrap_or("").to_owned());
+                    self.seen_as.replace(seen_as.clone()).is_some_and(|before| before != seen_as)
+                }
+                Err(_) => !had_failed,
+            };
+            if is_in_doubt {
+                return;
+            }
         }
     }
 
     /// Gives the time until the next renewal.
     async fn renew(&mut self) -> Result<Duration, Fault> {
         if !self.stack.account.registers {
-            return self.check().await.map(|()| REFRESH);
+            return self.ask_options().await.map(|_| KEEP_ALIVE);
         }
         let mut response = self.register().await?;
         if response.status_code.code() == 423 {
@@ -73,8 +125,10 @@ impl Registration {
             response = self.register().await?;
         }
         verdict(&response)?;
+        let routes = parser::values(&response.headers, "Service-Route").flat_map(address::list);
+        self.stack.service_route.send_replace(routes.map(str::to_owned).collect());
         let granted = Duration::from_secs(self.granted_s(&response).unwrap_or(self.expires_s).into());
-        Ok((granted / 2).clamp(RECONNECT_PAUSE, REFRESH))
+        Ok((granted / 2).clamp(RECONNECT_PAUSE, RENEWAL_PAUSE_MAX))
     }
 
     /// By `+sip.instance` a successor's registration replaces that of an instance that died.
@@ -114,6 +168,20 @@ fn verdict(response: &Response) -> Result<(), Fault> {
     }
 }
 
+/// Many trunks do not support OPTIONS, but any response other than a server's error shows that they are there.
+fn sign_of_life(response: &Response) -> Result<(), Fault> {
+    match response.status_code.code() {
+        status @ (500 | 502..) => Err(Fault::Refused(status)),
+        _ => Ok(()),
+    }
+}
+
+async fn pause_if_frozen(due: Instant) {
+    if due.elapsed() >= FREEZE_THRESHOLD {
+        sleep(PAUSE_AFTER_FREEZE).await;
+    }
+}
+
 /// The task that renews the registration and reconnects.
 pub struct RegistrationTask {
     sockets: Arc<Sockets>,
@@ -130,8 +198,10 @@ impl RegistrationTask {
 
     /// Uses the servers in turn until `leaving` is cancelled, then unregisters.
     pub async fn run(mut self, leaving: CancellationToken) {
+        let stack = self.sockets.stack.clone();
         tokio::select! {
             () = self.use_servers() => {}
+            never = lookups::learn_new_servers(&stack) => match never {},
             () = leaving.cancelled() => {}
         }
         let is_refused = matches!(self.reported, Some(Err(_)));
@@ -155,20 +225,9 @@ impl RegistrationTask {
                 sleep(RECONNECT_PAUSE).await;
             }
             if looked_up_at.elapsed() >= LOOKUP_PAUSE && matches!(self.reported, Some(Err(_))) {
-                self.look_up_servers().await;
+                lookups::replace_servers(&self.sockets.stack).await;
                 looked_up_at = Instant::now();
             }
-        }
-    }
-
-    /// The known addresses stay if the lookup fails.
-    async fn look_up_servers(&self) {
-        let stack = &self.sockets.stack;
-        let Some(lookup) = &stack.account.lookup else { return };
-        let mut servers = lookup().await;
-        servers.retain(|server| server.is_ipv4() == stack.account.listen.is_ipv4());
-        if !servers.is_empty() {
-            stack.servers.send_replace(servers);
         }
     }
 
@@ -177,7 +236,10 @@ impl RegistrationTask {
         let closed: CancellationToken = self.sockets.connect(server).await?;
         let mut has_answered = false;
         let fault = closed.run_until_cancelled(self.renew_until_silence(&mut has_answered)).await;
-        closed.cancel();
+        // A trunk that ignores OPTIONS may have calls on this connection.
+        if has_answered || self.sockets.stack.account.registers || fault != Some(Fault::NoAnswer) {
+            closed.cancel();
+        }
         if self.reported == Some(Err(Fault::Credentials)) && fault.is_none() {
             sleep(REFUSED_PAUSE).await;
         }
@@ -194,14 +256,17 @@ impl RegistrationTask {
                 Err(Fault::NoAnswer) => return Fault::NoAnswer,
                 Err(Fault::Refused(status @ 500..=599)) if has_others => return Fault::Refused(*status),
                 Err(Fault::Credentials) => REFUSED_PAUSE,
-                Err(_) => REFRESH,
+                Err(_) => KEEP_ALIVE,
             };
             *has_answered = true;
+            let is_accepted = outcome.is_ok();
             self.notify(outcome.map(|_| ())).await;
             let due = Instant::now() + pause;
-            sleep_until(due).await;
-            if due.elapsed() >= FREEZE_THRESHOLD {
-                sleep(PAUSE_AFTER_FREEZE).await;
+            if is_accepted && self.sockets.stack.account.registers {
+                self.registration.keep_alive(due).await;
+            } else {
+                sleep_until(due).await;
+                pause_if_frozen(due).await;
             }
         }
     }

@@ -1,6 +1,7 @@
 //! Our port, and the connections to and from the PBX. Strangers get no response.
 
 use std::collections::HashMap;
+use std::collections::hash_map::Entry;
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::sync::Arc;
@@ -20,11 +21,13 @@ use super::message::parser::MESSAGE_BYTES_MAX;
 use super::stack::Stack;
 use super::transport::Link;
 use super::unknown_senders::UnknownSenders;
-use super::{Account, Transport};
+use super::{Account, Transport, next_hop};
 use crate::{Fault, Trunk};
 
 /// The connections that peers may have open to us.
 const CONNECTIONS_MAX: usize = 32;
+/// The connections of unknown senders that may wait, unread, for a lookup of the server's name.
+const UNKNOWN_CONNECTIONS_MAX: usize = 8;
 const CONNECT_TIME: Duration = Duration::from_secs(5);
 /// The pause after a socket's error, such as for want of file descriptors.
 const ERROR_PAUSE: Duration = Duration::from_millis(100);
@@ -35,8 +38,15 @@ pub struct Sockets {
     /// `None` for TCP and TLS.
     datagrams: Option<Arc<UdpSocket>>,
     port: u16,
-    /// The links beside the line, by their server.
-    other_links: Mutex<HashMap<SocketAddr, Link>>,
+    /// The lines that were left open, by their server.
+    lines: Mutex<HashMap<SocketAddr, Line>>,
+}
+
+struct Line {
+    link: Link,
+    /// The port at which the server reaches us.
+    port: u16,
+    closed: CancellationToken,
 }
 
 impl Sockets {
@@ -65,22 +75,40 @@ impl Sockets {
             }
         }
         let ip = account.servers.first().map_or(account.listen.ip(), |server| own_ip(&account, *server));
-        let (stack, requests) = Stack::new(account, trunk, SocketAddr::new(ip, port));
+        let (stack, requests) = Stack::new(account, trunk, SocketAddr::new(ip, port), datagrams.as_ref());
         if let Some(socket) = &datagrams {
             stack.spawn(read_datagrams(stack.clone(), socket.clone(), UnknownSenders::new(inputs.clone())));
         }
         if let Some(listener) = listener {
             stack.spawn(accept(stack.clone(), listener, UnknownSenders::new(inputs.clone())));
         }
-        Ok((Self { stack, datagrams, port, other_links: Mutex::default() }, requests))
+        Ok((Self { stack, datagrams, port, lines: Mutex::default() }, requests))
     }
 
     /// Connects the stack to a server. The token is cancelled when the connection is lost, and cancelling it closes that.
     pub async fn connect(&self, server: SocketAddr) -> Result<CancellationToken, Fault> {
+        let mut lines = self.lines.lock().await;
+        lines.retain(|_, line| !line.closed.is_cancelled());
+        let line = match lines.entry(server) {
+            Entry::Occupied(open) => open.into_mut(),
+            Entry::Vacant(place) => place.insert(self.open_line(server).await?),
+        };
+        self.stack
+            .set_line(line.link.clone(), SocketAddr::new(own_ip(&self.stack.account, server), line.port));
+        Ok(line.closed.clone())
+    }
+
+    async fn open_line(&self, server: SocketAddr) -> Result<Line, Fault> {
         let closed = CancellationToken::new();
-        let (link, port) = self.link_to(server, closed.clone()).await?;
-        self.stack.set_line(link, SocketAddr::new(own_ip(&self.stack.account, server), port));
-        Ok(closed)
+        let (link, port) = match &self.datagrams {
+            Some(socket) => (self.stack.datagram_link(socket.clone(), server).await, self.port),
+            None => {
+                let (link, own_port) = open_connection(&self.stack, server, closed.clone()).await?;
+                // Without a listener, a PBX calls us on this connection if its port is in our address.
+                (link, if self.port == 0 { own_port } else { self.port })
+            }
+        };
+        Ok(Line { link, port, closed })
     }
 
     /// Opens a link to the peer of an adopted dialog. The line may lead to another of the carrier's servers, which does
@@ -98,39 +126,31 @@ impl Sockets {
         if stack.line().await?.address() == Some(server) {
             return Some(());
         }
-        let mut links = self.other_links.lock().await;
-        if !links.get(&server).is_some_and(Link::is_open) {
-            let (link, _) = self.link_to(server, CancellationToken::new()).await.ok()?;
-            links.insert(server, link);
-        }
-        stack.adopted_links.send_modify(|adopted| drop(adopted.insert(peer, links[&server].clone())));
+        let link = next_hop::link_to(stack, server).await?;
+        stack.adopted_links.send_modify(|adopted| drop(adopted.insert(peer, link)));
         Some(())
     }
+}
 
-    /// Also gives the port at which the server reaches us.
-    async fn link_to(&self, server: SocketAddr, closed: CancellationToken) -> Result<(Link, u16), Fault> {
-        if let Some(socket) = &self.datagrams {
-            return Ok((Link::of_datagrams(socket.clone(), server).await, self.port));
-        }
-        let account = &self.stack.account;
-        let mut port = self.port;
-        let stream = timeout(CONNECT_TIME, dial(account.listen.ip(), server)).await;
-        let stream = stream.ok().and_then(Result::ok).ok_or(Fault::NoAnswer)?;
-        let link = if let Transport::Tls { config, name } = &account.transport {
-            if account.certificate.is_none() {
-                // With this port in our address, a PBX calls us on this connection.
-                port = stream.local_addr().map_err(|_| Fault::NoAnswer)?.port();
-            }
-            let handshake =
-                timeout(CONNECT_TIME, TlsConnector::from(config.clone()).connect(name.clone(), stream));
-            let stream = handshake.await.map_err(|_| Fault::NoAnswer)?;
-            let stream = stream.map_err(|error| Fault::Tls(error.to_string()))?;
-            carry(&self.stack, stream, server, closed).await
-        } else {
-            carry(&self.stack, stream, server, closed).await
-        };
-        Ok((link.ok_or(Fault::NoAnswer)?, port))
-    }
+/// Also gives the port of our end.
+pub async fn open_connection(
+    stack: &Arc<Stack>,
+    server: SocketAddr,
+    closed: CancellationToken,
+) -> Result<(Link, u16), Fault> {
+    let stream = timeout(CONNECT_TIME, dial(stack.account.listen.ip(), server)).await;
+    let stream = stream.ok().and_then(Result::ok).ok_or(Fault::NoAnswer)?;
+    let port = stream.local_addr().map_err(|_| Fault::NoAnswer)?.port();
+    let link = if let Transport::Tls { config, name } = &stack.account.transport {
+        let handshake =
+            timeout(CONNECT_TIME, TlsConnector::from(config.clone()).connect(name.clone(), stream));
+        let stream = handshake.await.map_err(|_| Fault::NoAnswer)?;
+        let stream = stream.map_err(|error| Fault::Tls(error.to_string()))?;
+        carry(stack, stream, server, closed).await
+    } else {
+        carry(stack, stream, server, closed).await
+    };
+    Ok((link.ok_or(Fault::NoAnswer)?, port))
 }
 
 /// The address to advertise: the operator's, else the one that the system would send to the server from.
@@ -161,10 +181,10 @@ async fn read_datagrams(stack: Arc<Stack>, socket: Arc<UdpSocket>, mut unknown: 
     loop {
         match socket.recv_from(&mut buffer).await {
             Ok((len, peer)) if stack.admits(peer) => {
-                let link = Link::of_datagrams(socket.clone(), peer).await;
+                let link = stack.datagram_link(socket.clone(), peer).await;
                 stack.receive(&buffer[..len], link, peer).await;
             }
-            Ok((len, peer)) if buffer[..len].starts_with(b"INVITE ") => unknown.report(peer.ip()),
+            Ok((len, peer)) if buffer[..len].starts_with(b"INVITE ") => unknown.report(&stack, peer),
             Ok(_) => {}
             Err(_) => sleep(ERROR_PAUSE).await,
         }
@@ -173,25 +193,35 @@ async fn read_datagrams(stack: Arc<Stack>, socket: Arc<UdpSocket>, mut unknown: 
 
 async fn accept(stack: Arc<Stack>, listener: TcpListener, mut unknown: UnknownSenders) {
     let room = Arc::new(Semaphore::new(CONNECTIONS_MAX));
+    let waiting_room = Arc::new(Semaphore::new(UNKNOWN_CONNECTIONS_MAX));
     loop {
         let Ok((stream, peer)) = listener.accept().await else {
             sleep(ERROR_PAUSE).await;
             continue;
         };
         if !stack.admits(peer) {
-            unknown.report(peer.ip());
-        } else if let Ok(permit) = room.clone().try_acquire_owned() {
-            let serving = serve(stack.clone(), stream, peer);
+            unknown.report(&stack, peer);
+            let Ok(waiting) = waiting_room.clone().try_acquire_owned() else { continue };
+            let admitted = stack.admits_after_lookup(peer);
+            let serving = serve(stack.clone(), room.clone(), stream, peer);
+            stack.spawn(async move {
+                if admitted.await {
+                    drop(waiting);
+                    serving.await;
+                }
+            });
+        } else {
+            let serving = serve(stack.clone(), room.clone(), stream, peer);
             stack.spawn(async move {
                 serving.await;
-                drop(permit);
             });
         }
     }
 }
 
 /// Returns when the connection is closed.
-async fn serve(stack: Arc<Stack>, stream: TcpStream, peer: SocketAddr) -> Option<()> {
+async fn serve(stack: Arc<Stack>, room: Arc<Semaphore>, stream: TcpStream, peer: SocketAddr) -> Option<()> {
+    let _permit = room.try_acquire().ok()?;
     stream.set_nodelay(true).ok();
     let closed = CancellationToken::new();
     if let (Transport::Tls { .. }, Some(certificate)) = (&stack.account.transport, &stack.account.certificate)

@@ -12,25 +12,29 @@ use rsipstack::transaction::endpoint::{EndpointInnerRef, EndpointOption};
 use rsipstack::transaction::key::{TransactionKey, TransactionRole};
 use rsipstack::transaction::{Transaction, TransactionReceiver, make_via_branch};
 use rsipstack::transport::SipConnection;
-use tokio::sync::watch;
+use tokio::net::UdpSocket;
+use tokio::sync::{Notify, watch};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use tracing::Dispatch;
 use tracing::instrument::WithSubscriber;
 
-use super::ack::AckRepair;
 use super::dialog::{ALLOWED, Draft, USER_AGENT};
 use super::digest::Credentials;
 use super::message::{address, parser};
+use super::next_hop::{self, OtherLinks, StrictRoutes};
+use super::trace::{Tracer, Way};
 use super::transport::{Link, Nowhere};
-use super::{Account, Transport};
+use super::{Account, Transport, ack, lookups};
 use crate::{PARTIES_MAX, Trunk};
 
 /// Time for which a request is repeated, and its response awaited: 64 times T1.
 pub const TRANSACTION_TIME: Duration = Duration::from_secs(32);
 /// The most transactions, running or remembered for [`TRANSACTION_TIME`]. Beyond them only a dialog's end is heard.
 const TRANSACTIONS_MAX: usize = 8 * PARTIES_MAX;
+/// The time that an unknown sender waits for the lookup, beyond the pause between two.
+const LOOKUP_TIME: Duration = Duration::from_secs(3);
 
 /// The state that the tasks of one account share.
 pub struct Stack {
@@ -40,6 +44,12 @@ pub struct Stack {
     pub servers: watch::Sender<Vec<SocketAddr>>,
     /// The links to the servers of adopted dialogs, by the address that was saved.
     pub adopted_links: watch::Sender<HashMap<SocketAddr, Link>>,
+    pub other_links: OtherLinks,
+    /// Asks for a lookup of the servers.
+    pub lookup_wanted: Notify,
+    /// The routes for our calls that the registrar has named last (RFC 3608).
+    pub service_route: watch::Sender<Vec<String>>,
+    pub tracer: Arc<Tracer>,
     endpoint: EndpointInnerRef,
     /// The link to the server in use.
     line: watch::Sender<Option<Link>>,
@@ -53,13 +63,18 @@ pub struct Stack {
 
 impl Stack {
     /// Also gives the requests that come in.
-    pub fn new(account: Account, trunk: Trunk, local: SocketAddr) -> (Arc<Self>, TransactionReceiver) {
+    pub fn new(
+        account: Account,
+        trunk: Trunk,
+        local: SocketAddr,
+        datagrams: Option<&Arc<UdpSocket>>,
+    ) -> (Arc<Self>, TransactionReceiver) {
         // The engine ends a ring, with a CANCEL. Timer C would just forget it.
         let option = EndpointOption { timerc: Duration::from_secs(3_600), ..EndpointOption::default() };
         let endpoint = EndpointBuilder::new()
             .with_user_agent(USER_AGENT)
             .with_option(option)
-            .with_inspector(Box::new(AckRepair))
+            .with_inspector(Box::new(StrictRoutes))
             .with_domain_resolver(Box::new(Nowhere))
             .with_target_locator(Box::new(Nowhere))
             .build();
@@ -67,6 +82,10 @@ impl Stack {
         let stack = Arc::new(Self {
             servers: watch::Sender::new(account.servers.clone()),
             adopted_links: watch::Sender::default(),
+            other_links: OtherLinks::new(datagrams),
+            lookup_wanted: Notify::new(),
+            service_route: watch::Sender::default(),
+            tracer: Arc::new(Tracer::new(&account)),
             account,
             trunk,
             endpoint: endpoint.inner.clone(),
@@ -99,11 +118,45 @@ impl Stack {
         self.tasks.wait().await;
         self.line.send_replace(None);
         self.adopted_links.send_modify(HashMap::clear);
+        self.tracer.hand_over_all();
     }
 
     /// Whether a message from this address is the PBX's.
     pub fn admits(&self, source: SocketAddr) -> bool {
         self.account.admits(source) || self.server_at(source).is_some()
+    }
+
+    /// Asks for a lookup, and tells whether the address is the PBX's after that.
+    pub fn admits_after_lookup(self: &Arc<Self>, source: SocketAddr) -> impl Future<Output = bool> + use<> {
+        let (stack, mut servers) = (self.clone(), self.servers.subscribe());
+        self.lookup_wanted.notify_one();
+        async move {
+            if stack.account.lookup.is_some() {
+                timeout(lookups::PAUSE + LOOKUP_TIME, servers.changed()).await.ok();
+            }
+            stack.admits(source)
+        }
+    }
+
+    /// Whether a request may go to an address that a message has named.
+    pub fn may_send_to(&self, address: SocketAddr) -> bool {
+        let is_usable = address.is_ipv4() == self.account.listen.is_ipv4() && address.port() != 0;
+        let is_listed = || self.account.admits(address) && (self.account.may_reach)(address.ip());
+        is_usable && (self.server_at(address).is_some() || is_listed())
+    }
+
+    pub fn server_in_use(&self) -> Option<SocketAddr> {
+        self.line.borrow().as_ref()?.address()
+    }
+
+    pub async fn datagram_link(&self, socket: Arc<UdpSocket>, peer: SocketAddr) -> Link {
+        let tracer = self.tracer.clone();
+        Link::of_function(peer, move |bytes| {
+            tracer.note(Way::Sent, peer, &bytes);
+            let socket = socket.clone();
+            Box::pin(async move { socket.send_to(&bytes, peer).await.map(drop) })
+        })
+        .await
     }
 
     /// The server that sends from this address, which may have another port than the one that it listens on.
@@ -135,20 +188,21 @@ impl Stack {
 
     /// `rport` and `alias` ask the PBX to answer, and to call, by the way that we came.
     fn via(&self) -> String {
-        let (protocol, alias) = match self.account.transport {
-            Transport::Udp => ("UDP", ""),
-            Transport::Tcp => ("TCP", ";alias"),
-            Transport::Tls { .. } => ("TLS", ";alias"),
-        };
+        let protocol = self.account.transport.name();
+        let alias = if matches!(self.account.transport, Transport::Udp) { "" } else { ";alias" };
         format!("SIP/2.0/{protocol} {}{};rport{alias}", self.local(), make_via_branch())
     }
 
     /// Hands what a peer has sent to its transaction. What is malformed is dropped.
-    pub async fn receive(&self, bytes: &[u8], link: Link, peer: SocketAddr) {
+    pub async fn receive(self: &Arc<Self>, bytes: &[u8], mut link: Link, peer: SocketAddr) {
+        self.tracer.note(Way::Received, peer, bytes);
         let Some(message) = parser::parse(bytes) else { return };
         let Ok(message) = SipConnection::update_msg_received(message, peer, link.0.transport()) else {
             return;
         };
+        if ack::is_owed_for(&message) {
+            link = ack::link(self.clone(), link, peer).await;
+        }
         if self.has_room_for(&message) {
             self.endpoint.on_received_message(message, link.0, &peer.into()).await.ok();
         }
@@ -165,13 +219,19 @@ impl Stack {
         }
     }
 
-    /// The dialog's own link while that is open, else the line, once there is one.
-    pub async fn link_for(&self, draft: &Draft) -> Option<Link> {
-        let adopted = || self.adopted_links.borrow().get(&draft.dialog.peer?).cloned();
-        if let Some(link) = draft.dialog.link.clone().or_else(adopted).filter(Link::is_open) {
-            return Some(link);
+    /// A first request takes the line, once there is one. A later one goes to its next hop, or else takes the dialog's
+    /// own link while that is open.
+    pub async fn link_for(self: &Arc<Self>, draft: &Draft) -> Option<Link> {
+        let dialog = &draft.dialog;
+        let adopted = || self.adopted_links.borrow().get(&dialog.peer?).cloned();
+        let usual = match dialog.link.clone().or_else(adopted).filter(Link::is_open) {
+            Some(link) => link,
+            None => self.line().await?,
+        };
+        if dialog.remote_tag().is_none() {
+            return Some(usual);
         }
-        self.line().await
+        Some(next_hop::link(self, &dialog.routing(), usual).await)
     }
 
     /// Waits for the link to the server in use.
@@ -201,17 +261,26 @@ impl Stack {
     }
 
     /// Sends a draft, answers its challenges, and gives the final response. `None` if there is none in time.
-    pub async fn ask(&self, draft: &Draft, patience: Duration) -> Option<Response> {
+    pub async fn ask(self: &Arc<Self>, draft: &Draft, patience: Duration) -> Option<Response> {
         let asking = async {
             let mut credentials = Credentials::default();
             loop {
                 let link = self.link_for(draft).await?;
                 let mut transaction = self.send(draft, &credentials, &link).await?;
                 let response = final_response(&mut transaction).await?;
-                if !credentials.answer(&self.account, draft.method, &draft.dialog.target, &response) {
+                if !credentials.answer(&self.account, draft.method, &draft.dialog.routing().uri, &response) {
                     return Some(response);
                 }
             }
+        };
+        timeout(patience, asking).await.ok()?
+    }
+
+    /// As [`Self::ask`], but a challenge is the final response.
+    pub async fn ask_once(self: &Arc<Self>, draft: &Draft, patience: Duration) -> Option<Response> {
+        let asking = async {
+            let link = self.link_for(draft).await?;
+            final_response(&mut self.send(draft, &Credentials::default(), &link).await?).await
         };
         timeout(patience, asking).await.ok()?
     }

@@ -1,7 +1,8 @@
-//! Links to the PBX. Each sends to one address only, regardless of any `Via`, `Contact` or `Route`.
+//! Links to the PBX. Each sends to the address that we have chosen, whichever rsipstack would take.
 
 use std::io;
 use std::net::SocketAddr;
+use std::pin::Pin;
 use std::sync::Arc;
 
 use async_trait::async_trait;
@@ -11,7 +12,6 @@ use rsipstack::transport::channel::ChannelConnection;
 use rsipstack::transport::transport_layer::DomainResolver;
 use rsipstack::transport::udp::{UdpConnection, UdpInner};
 use rsipstack::transport::{SipAddr, SipConnection, TransportEvent};
-use tokio::net::UdpSocket;
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
 
@@ -20,9 +20,19 @@ use tokio_util::sync::CancellationToken;
 pub struct Link(pub SipConnection);
 
 impl Link {
-    pub async fn of_datagrams(socket: Arc<UdpSocket>, peer: SocketAddr) -> Self {
-        let inner = UdpInner { conn: Arc::new(Pinned { socket, peer }), addr: peer.into() };
+    /// A link that hands each message to a function. rsipstack repeats requests on it, as over UDP.
+    pub async fn of_function(
+        peer: SocketAddr,
+        send: impl Fn(Vec<u8>) -> Sending + Send + Sync + 'static,
+    ) -> Self {
+        let inner = UdpInner { conn: Arc::new(Function(send)), addr: peer.into() };
         Self(SipConnection::Udp(UdpConnection::attach(inner, None, None).await))
+    }
+
+    /// Fails on a connection.
+    pub async fn send_datagram(&self, bytes: &[u8]) -> io::Result<()> {
+        let SipConnection::Udp(link) = &self.0 else { return Err(io::ErrorKind::Unsupported.into()) };
+        link.send_raw(bytes, self.peer()).await.map_err(|_| io::ErrorKind::BrokenPipe.into())
     }
 
     /// A link whose messages come out of `outgoing`.
@@ -50,24 +60,24 @@ impl Link {
     }
 }
 
-/// A socket that sends to one peer.
-struct Pinned {
-    socket: Arc<UdpSocket>,
-    peer: SocketAddr,
-}
+pub type Sending = Pin<Box<dyn Future<Output = io::Result<()>> + Send>>;
+
+/// A function in the place of a socket.
+struct Function<F>(F);
 
 #[async_trait]
-impl rsipstack::platform::net::UdpSocket for Pinned {
+impl<F: Fn(Vec<u8>) -> Sending + Send + Sync + 'static> rsipstack::platform::net::UdpSocket for Function<F> {
     async fn recv_from(&self, _: &mut [u8]) -> rsipstack::Result<(usize, SocketAddr)> {
         Err(io::Error::from(io::ErrorKind::Unsupported).into())
     }
 
     async fn send_to(&self, bytes: &[u8], _: SocketAddr) -> rsipstack::Result<usize> {
-        Ok(self.socket.send_to(bytes, self.peer).await?)
+        self.0(bytes.to_vec()).await?;
+        Ok(bytes.len())
     }
 
     fn local_addr(&self) -> rsipstack::Result<SocketAddr> {
-        Ok(self.socket.local_addr()?)
+        Err(io::Error::from(io::ErrorKind::Unsupported).into())
     }
 }
 

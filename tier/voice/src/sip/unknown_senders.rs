@@ -1,13 +1,15 @@
 //! Chooses the dropped senders that are reported. Scanners try every open SIP port all day, and must not fill the log.
 
 use std::collections::HashMap;
-use std::net::IpAddr;
+use std::net::{IpAddr, SocketAddr};
+use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::sync::mpsc;
 use tokio::time::Instant;
 
 use super::input::Input;
+use super::stack::Stack;
 
 /// Within this time an address is reported once, and at most [`ADDRESSES_MAX`] are.
 const PERIOD: Duration = Duration::from_secs(600);
@@ -23,11 +25,19 @@ impl UnknownSenders {
         Self { inputs, reported_at: HashMap::new() }
     }
 
-    pub fn report(&mut self, address: IpAddr) {
+    /// Has the server's name looked up again, and reports a sender that is still unknown then.
+    pub fn report(&mut self, stack: &Arc<Stack>, sender: SocketAddr) {
+        stack.lookup_wanted.notify_one();
+        let address = sender.ip().to_canonical();
         self.reported_at.retain(|_, at| at.elapsed() < PERIOD);
-        let is_due = self.reported_at.len() < ADDRESSES_MAX && !self.reported_at.contains_key(&address);
-        if is_due && self.inputs.try_send(Input::UnknownSender(address.to_canonical())).is_ok() {
+        if self.reported_at.len() < ADDRESSES_MAX && !self.reported_at.contains_key(&address) {
             self.reported_at.insert(address, Instant::now());
+            let (admitted, inputs) = (stack.admits_after_lookup(sender), self.inputs.clone());
+            stack.spawn(async move {
+                if !admitted.await {
+                    inputs.send(Input::UnknownSender(address)).await.ok();
+                }
+            });
         }
     }
 }

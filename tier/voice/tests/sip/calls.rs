@@ -20,7 +20,7 @@ async fn every_request_answers_its_challenges_and_takes_the_recorded_route() {
     }
     let invite = pbx.expect("INVITE").await;
     invite.has(&["<sip:0034910000000@pbx>", "\nProxy-Authorization: ", "qop=auth,", "\nAuthorization: "]);
-    let routes = "Record-Route: <sip:127.0.0.1:7;lr>, <sip:127.0.0.1:8;lr>";
+    let routes = "Record-Route: <sip:127.0.0.9:7;lr>, <sip:127.0.0.9:8;lr>";
     pbx.send(&invite.reply(200, &sound(4000, "sendrecv")).with(routes)).await;
     pbx.expect("ACK sip:phone@").await;
     assert_eq!(pbx.event().await, Event::Answered(party));
@@ -31,7 +31,7 @@ async fn every_request_answers_its_challenges_and_takes_the_recorded_route() {
     pbx.answer("INVITE", 200, &sound(4000, "sendrecv")).await.has(&["CSeq: 5 ", "Proxy-Authorization: "]);
     pbx.dialer.hang_up(party, Reason::Busy).await;
     let bye = pbx.expect("BYE sip:phone@").await;
-    assert_eq!(bye.headers("Route"), ["<sip:127.0.0.1:8;lr>", "<sip:127.0.0.1:7;lr>"]);
+    assert_eq!(bye.headers("Route"), ["<sip:127.0.0.9:8;lr>", "<sip:127.0.0.9:7;lr>"]);
     pbx.send(&bye.reply(401, "").with(server)).await;
     pbx.expect("BYE").await.has(&["CSeq: 7 ", "Authorization: "]);
     pbx.ends(party, End::HungUp).await;

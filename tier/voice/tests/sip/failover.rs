@@ -7,7 +7,7 @@ use voice::sip::{self, Account};
 use voice::{End, Event, Fault, Reason, Trunk};
 
 use crate::message::{Phone, sound};
-use crate::pbx::{LOOPBACK, Pbx, account, number, ring, skip, soon};
+use crate::pbx::{LOOPBACK, Pbx, account, number, ring, skip};
 
 /// The second trunk answers its first OPTIONS with this status.
 async fn trunks(status: u16) -> (Pbx, Pbx) {
@@ -23,15 +23,6 @@ async fn trunks(status: u16) -> (Pbx, Pbx) {
     (first, second)
 }
 
-async fn line_event(pbx: &mut Pbx) -> Event {
-    loop {
-        let event = soon("event", pbx.events.recv()).await.unwrap();
-        if event.party().is_none() {
-            return event;
-        }
-    }
-}
-
 #[tokio::test]
 async fn a_failed_call_is_made_again_with_the_second_account() {
     let (mut first, mut second) = trunks(200).await;
@@ -42,10 +33,10 @@ async fn a_failed_call_is_made_again_with_the_second_account() {
         second.send(&invite.reply(401, "").with("WWW-Authenticate: Digest realm=\"s\", nonce=\"1\"")).await;
         second.answer("INVITE", 180, "").await.has(&["username=\"spare\""]);
     }
-    assert_eq!(line_event(&mut first).await, Event::TrunkDown(Trunk::First, Fault::Refused(408)));
+    assert_eq!(first.line_event().await, Event::TrunkDown(Trunk::First, Fault::Refused(408)));
     first.dialer.ring(ring("201")).await.unwrap();
     first.answer("INVITE", 180, "").await;
-    assert_eq!(line_event(&mut first).await, Event::Registered);
+    assert_eq!(first.line_event().await, Event::Registered);
 }
 
 #[tokio::test]
@@ -79,12 +70,12 @@ async fn a_phone_that_is_busy_or_has_rung_is_not_called_again() {
 #[tokio::test]
 async fn a_trunk_that_is_down_is_named_and_skipped() {
     let (mut first, mut second) = trunks(502).await;
-    assert_eq!(line_event(&mut first).await, Event::TrunkDown(Trunk::Second, Fault::Refused(502)));
+    assert_eq!(first.line_event().await, Event::TrunkDown(Trunk::Second, Fault::Refused(502)));
     skip(15).await;
     first.answer("OPTIONS", 503, "").await;
-    assert_eq!(line_event(&mut first).await, Event::Unreachable(Fault::Refused(503)));
+    assert_eq!(first.line_event().await, Event::Unreachable(Fault::Refused(503)));
     second.answer("OPTIONS", 200, "").await;
-    assert_eq!(line_event(&mut first).await, Event::TrunkDown(Trunk::First, Fault::Refused(503)));
+    assert_eq!(first.line_event().await, Event::TrunkDown(Trunk::First, Fault::Refused(503)));
 
     first.dialer.ring(ring("201")).await.unwrap();
     second.expect("INVITE").await;
@@ -105,8 +96,32 @@ async fn a_trunk_without_an_address_is_looked_up_again() {
     })
     .await;
     first.answer("REGISTER", 200, "").await;
-    assert_eq!(line_event(&mut first).await, Event::TrunkDown(Trunk::Second, Fault::NoAnswer));
+    assert_eq!(first.line_event().await, Event::TrunkDown(Trunk::Second, Fault::NoAnswer));
     skip(31).await;
     first.beside(socket).await.answer("OPTIONS", 200, "").await;
-    assert_eq!(line_event(&mut first).await, Event::Registered);
+    assert_eq!(first.line_event().await, Event::Registered);
+}
+
+#[tokio::test]
+async fn trunks_that_ignore_options_are_tried_until_a_call_fails() {
+    let socket = UdpSocket::bind(LOOPBACK).await.unwrap();
+    let second = account(socket.local_addr().unwrap());
+    let mut first = Pbx::silent(|account| account.second = Some(Box::new(second))).await;
+    let mut second = first.beside(socket).await;
+    skip(9).await;
+    assert_eq!(first.line_event().await, Event::Unreachable(Fault::NoAnswer));
+
+    first.dialer.ring(ring("201")).await.unwrap();
+    first.expect("INVITE sip:201@").await;
+    skip(5).await;
+    second.answer("INVITE sip:201@", 486, "").await;
+    second.settle().await;
+    first.dialer.ring(ring("202")).await.unwrap();
+    second.answer("INVITE sip:202@", 486, "").await;
+    first.settle().await;
+    assert!(!first.has_unread("INVITE sip:202@"));
+
+    skip(61).await;
+    first.dialer.ring(ring("203")).await.unwrap();
+    first.expect("INVITE sip:203@").await;
 }

@@ -47,10 +47,10 @@ async fn only_allowed_prefixes_are_dialled() {
 async fn a_callers_number_is_asserted_to_an_extension_alone() {
     let mut pbx = Pbx::new().await;
     let shown = Caller { number: Number::new("+4420").ok(), name: None };
-    for (to, asserted) in [("201", "+4420"), ("+34600", "+34910000000")] {
+    for (to, asserted) in [("201", "+4420@pbx"), ("+34600", "+34910000000@pbx;user=phone")] {
         pbx.dialer.ring(Ring { shown: shown.clone(), ..ring(to) }).await.unwrap();
         let invite = pbx.answer("INVITE", 486, "").await;
-        let identity = format!("\"+4420\" <sip:{asserted}@pbx>");
+        let identity = format!("\"+4420\" <sip:{asserted}>");
         assert_eq!(invite.header("P-Asserted-Identity"), identity);
         assert!(invite.header("From").starts_with(&identity));
     }

@@ -1,6 +1,7 @@
 //! The SIP dialer against a scripted PBX, over loopback. Real phones are in `./test voice`.
 
 mod calls;
+mod checks;
 mod extensions;
 mod failover;
 mod guards;
@@ -8,5 +9,7 @@ mod media_server;
 mod message;
 mod pbx;
 mod registration;
+mod routes;
 mod srv;
 mod takeover;
+mod traces;

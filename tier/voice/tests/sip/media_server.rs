@@ -1,11 +1,11 @@
 //! Parties whose audio goes to a media server: codecs, encryption, early media, hold and keys.
 
 use audio::{Codec, Format, Key, SrtpKey};
-use voice::sip::Srtp;
+use voice::sip::{AudioRules, Srtp};
 use voice::{End, Event, Mismatch};
 
 use crate::message::{Phone, sound};
-use crate::pbx::{Pbx, ring, server, soon};
+use crate::pbx::{Pbx, audio_rules, ring, server, soon};
 
 /// A description whose lines are separated by commas here. `KEY` stands for a suite with thirty bytes of 1.
 pub fn stream(lines: &str) -> String {
@@ -59,6 +59,55 @@ async fn a_caller_with_unusable_audio_is_refused_with_a_reason() {
         let mut pbx = Pbx::with_audio(srtp).await;
         pbx.ask(&Phone::new().request("INVITE", &stream(offer)), 488).await;
         assert_eq!(soon("event", pbx.events.recv()).await, Some(Event::UnusableAudio(mismatch)));
+    }
+}
+
+#[tokio::test]
+async fn the_first_usable_of_two_audio_streams_is_taken() {
+    let encrypted_first = "RTP/SAVP 0,a=crypto:1 KEY,m=audio 4002 RTP/AVP 0";
+    let plain_first = "RTP/AVP 0,m=audio 4002 RTP/SAVP 0,a=crypto:1 KEY";
+    for (srtp, offer, port, answered) in [
+        (Srtp::Off, encrypted_first, 4002, ["0 RTP/SAVP 0", "6000 RTP/AVP 0"]),
+        (Srtp::Off, plain_first, 4000, ["6000 RTP/AVP 0", "0 RTP/SAVP 0"]),
+        (Srtp::Optional, encrypted_first, 4000, ["6000 RTP/SAVP 0", "0 RTP/AVP 0"]),
+        (Srtp::Required, plain_first, 4002, ["0 RTP/AVP 0", "6000 RTP/SAVP 0"]),
+        (Srtp::Off, "RTP/AVP 18,m=audio 4002 RTP/AVP 8", 4002, ["0 RTP/AVP 18", "6000 RTP/AVP 8"]),
+    ] {
+        let mut pbx = Pbx::with_audio(srtp).await;
+        let (_, mut phone, first, remote) = pbx.connected(&stream(offer)).await;
+        assert_eq!(remote.address.port(), port, "{srtp:?}: {offer}");
+        for answer in [first, pbx.ask(&phone.request("INVITE", &stream(offer)), 200).await] {
+            let streams: Vec<_> = answer.0.lines().filter_map(|line| line.strip_prefix("m=audio ")).collect();
+            assert_eq!(streams, answered, "{srtp:?}: {offer}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn with_latching_a_private_address_is_left_open_and_is_no_hold() {
+    let rules = AudioRules { latches: true, ..audio_rules(Srtp::Off) };
+    let mut pbx = Pbx::with(|account| account.audio = Some(rules)).await;
+    for (lines, address, receives) in [
+        ("c=IN IP4 127.0.0.2", "0.0.0.0:4000", true),
+        ("c=IN IP6 ::1", "0.0.0.0:4000", true),
+        ("c=IN IP4 127.0.0.1", "127.0.0.1:4000", true),
+        ("c=IN IP4 127.0.0.2,a=sendonly", "0.0.0.0:4000", false),
+        ("c=IN IP4 0.0.0.0", "0.0.0.0:4000", false),
+    ] {
+        let description = stream(&format!("RTP/AVP 0,{lines}"));
+        let party = pbx.dialer.ring_with_media(ring("201"), server(6000)).await.unwrap();
+        pbx.answer("INVITE", 200, &description).await;
+        let answered = pbx.media().await;
+        assert_eq!(pbx.event().await, Event::Answered(party));
+        assert_eq!((answered.address, answered.receives), (address.parse().unwrap(), receives), "{lines}");
+
+        let (party, _, invite) = pbx.arrived(&description).await;
+        pbx.dialer.connect_media(party, server(6000)).await.unwrap();
+        pbx.response(&invite, 200).await.has(&[if receives { "a=sendrecv" } else { "a=recvonly" }]);
+        if !receives {
+            assert_eq!(pbx.event().await, Event::Held { party, is_held: true });
+        }
+        assert_eq!(pbx.media().await, answered, "{lines}");
     }
 }
 

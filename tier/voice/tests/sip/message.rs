@@ -2,8 +2,8 @@
 
 use std::sync::atomic::{AtomicU32, Ordering};
 
-/// Nothing listens here, so a message that followed a `Contact`, a `Via` or a `Route` would never reach the PBX.
-const ELSEWHERE: &str = "127.0.0.1:9";
+/// The line does not admit this address, as with a PBX behind NAT, so nothing may be sent to it.
+const ELSEWHERE: &str = "127.0.0.9:9";
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Message(pub String);
@@ -46,6 +46,11 @@ impl Message {
 
     pub fn with(self, header: &str) -> Self {
         Self(self.0.replacen("Content-Length", &format!("{header}\r\nContent-Length"), 1))
+    }
+
+    /// The same with another address in its `Contact`.
+    pub fn at(self, address: impl std::fmt::Display) -> Self {
+        Self(self.0.replace(&format!("phone@{ELSEWHERE}"), &format!("phone@{address}")))
     }
 
     /// The response to this request.

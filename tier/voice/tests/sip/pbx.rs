@@ -14,6 +14,7 @@ use voice::{Caller, Dialer, End, Event, Events, Number, Party, Prefixes, Refusal
 use crate::message::{Message, Phone, sound};
 
 pub const LOOPBACK: &str = "127.0.0.1:0";
+const PATIENCE: Duration = Duration::from_secs(60);
 
 pub fn number(text: &str) -> Number {
     Number::new(text).unwrap()
@@ -33,6 +34,7 @@ pub fn account(server: SocketAddr) -> Account {
         transport: Transport::Udp,
         registers: false,
         other_peers: Vec::new(),
+        may_reach: Arc::new(|_| true),
         listen: LOOPBACK.parse().unwrap(),
         advertised: None,
         number: Some(number("+34910000000")),
@@ -41,6 +43,7 @@ pub fn account(server: SocketAddr) -> Account {
         lookup: None,
         certificate: None,
         audio: None,
+        traces: None,
         second: None,
     }
 }
@@ -51,12 +54,12 @@ pub fn server(port: u16) -> LocalEndpoint {
 }
 
 pub fn audio_rules(srtp: Srtp) -> AudioRules {
-    AudioRules { srtp, may_reach: Arc::new(|ip| ip == std::net::Ipv4Addr::LOCALHOST) }
+    AudioRules { srtp, may_reach: Arc::new(|ip| ip == std::net::Ipv4Addr::LOCALHOST), latches: false }
 }
 
 /// Fails a test that would hang.
 pub async fn soon<T>(what: &str, future: impl Future<Output = T>) -> T {
-    time::timeout(Duration::from_secs(60), future).await.unwrap_or_else(|_| panic!("no {what}"))
+    time::timeout(PATIENCE, future).await.unwrap_or_else(|_| panic!("no {what}"))
 }
 
 /// Moves the clock on, for all but rsipstack's own timers.
@@ -84,18 +87,48 @@ impl Pbx {
     }
 
     pub async fn with(change: impl FnOnce(&mut Account)) -> Self {
-        let socket = UdpSocket::bind(LOOPBACK).await.unwrap();
-        let mut account = account(socket.local_addr().unwrap());
-        change(&mut account);
-        let registers = account.registers;
-        let (dialer, events) = sip::open(account).await.unwrap();
-        let address = soon("first request", socket.peek_sender()).await.unwrap();
-        let mut pbx = Self { dialer, events, address, socket, seen: Vec::new(), unread: Vec::new() };
+        let mut registers = false;
+        let mut pbx = Self::silent(|account| {
+            change(account);
+            registers = account.registers;
+        })
+        .await;
         if !registers {
             pbx.answer("OPTIONS", 200, "").await;
             assert_eq!(pbx.events.recv().await, Some(Event::Registered));
         }
         pbx
+    }
+
+    /// One that has not answered anything yet.
+    pub async fn silent(change: impl FnOnce(&mut Account)) -> Self {
+        let socket = UdpSocket::bind(LOOPBACK).await.unwrap();
+        let mut account = account(socket.local_addr().unwrap());
+        change(&mut account);
+        let (dialer, events) = sip::open(account).await.unwrap();
+        let address = soon("first request", socket.peek_sender()).await.unwrap();
+        Self { dialer, events, address, socket, seen: Vec::new(), unread: Vec::new() }
+    }
+
+    /// Returns once the dialer has read all that was sent to it, and we have read all that it had sent.
+    pub async fn settle(&mut self) {
+        for _ in 0..2 {
+            self.ask(&Phone::new().request("OPTIONS", ""), 200).await;
+        }
+    }
+
+    pub fn has_unread(&self, start: &str) -> bool {
+        self.unread.iter().any(|message| message.0.starts_with(start))
+    }
+
+    /// The next event about the line.
+    pub async fn line_event(&mut self) -> Event {
+        loop {
+            let event = soon("event", self.events.recv()).await.unwrap();
+            if event.party().is_none() {
+                return event;
+            }
+        }
     }
 
     pub async fn with_audio(srtp: Srtp) -> Self {
@@ -149,12 +182,14 @@ impl Pbx {
     /// The first unread message that fits. Repeats are left out.
     async fn find(&mut self, what: &str, fits: impl Fn(&Message) -> bool) -> Message {
         let mut buffer = vec![0; 65_536];
+        // One deadline for all, since the dialer's OPTIONS never stop.
+        let deadline = time::Instant::now() + PATIENCE;
         loop {
             if let Some(found) = self.unread.iter().position(&fits) {
                 return self.unread.remove(found);
             }
-            let len =
-                soon(&format!("{what} but {:?}", self.unread), self.socket.recv(&mut buffer)).await.unwrap();
+            let received = time::timeout_at(deadline, self.socket.recv(&mut buffer)).await;
+            let len = received.unwrap_or_else(|_| panic!("no {what} but {:?}", self.unread)).unwrap();
             let message = Message(String::from_utf8_lossy(&buffer[..len]).into_owned());
             if !self.seen.contains(&message) {
                 self.seen.push(message.clone());

@@ -11,7 +11,7 @@ use voice::sip::{self, Account, Transport};
 use voice::{Event, Fault};
 
 use crate::message::{Message, Phone};
-use crate::pbx::{LOOPBACK, Pbx, account, skip, soon};
+use crate::pbx::{LOOPBACK, Pbx, account, ring, skip, soon};
 
 const CHALLENGE: &str = "WWW-Authenticate: Digest realm=\"pbx\", nonce=\"1\"";
 
@@ -26,10 +26,93 @@ async fn a_registration_is_renewed_and_withdrawn() {
         .await
         .has(&["Expires: 300", "response=\"0387dc4e60bacbd80417448efa624b2d\""]);
     assert_eq!(pbx.events.recv().await, Some(Event::Registered));
-    skip(16).await;
+    skip(151).await;
+    skip(7).await;
     assert_eq!(pbx.answer("REGISTER", 200, "").await.header("Call-ID"), first.header("Call-ID"));
     pbx.dialer.stop().await;
     pbx.expect("REGISTER").await.has(&["Expires: 0"]);
+}
+
+/// A registrar that has granted ten minutes.
+async fn registrar(headers: &[&str]) -> Pbx {
+    let mut pbx = Pbx::with(|account| account.registers = true).await;
+    let granted = pbx.expect("REGISTER").await.reply(200, "").with("Expires: 600");
+    pbx.send(&headers.iter().fold(granted, |response, header| response.with(header))).await;
+    assert_eq!(pbx.line_event().await, Event::Registered);
+    pbx
+}
+
+#[tokio::test]
+async fn a_long_registration_is_kept_open_with_options_and_renewed_in_time() {
+    let mut pbx = registrar(&[]).await;
+    for _ in 0..18 {
+        skip(15).await;
+        let options = pbx.expect("").await;
+        pbx.send(&options.has(&["OPTIONS sip:pbx "]).reply(401, "").with(CHALLENGE)).await;
+        pbx.settle().await;
+    }
+    assert_eq!(pbx.unread, []);
+    skip(31).await;
+    skip(7).await;
+    pbx.expect("REGISTER").await;
+}
+
+#[tokio::test]
+async fn a_registrar_that_falls_silent_is_asked_at_once_but_not_for_each_ignored_options() {
+    let mut pbx = registrar(&[]).await;
+    for is_first in [true, false, false] {
+        skip(15).await;
+        pbx.expect("").await.has(&["OPTIONS sip:pbx "]);
+        skip(8).await;
+        if is_first {
+            let register = pbx.expect("REGISTER").await;
+            pbx.send(&register.reply(200, "").with("Expires: 600")).await;
+        }
+        pbx.settle().await;
+        assert_eq!(pbx.unread, []);
+    }
+    skip(15).await;
+    pbx.answer("OPTIONS", 200, "").await;
+    pbx.settle().await;
+    for request in ["OPTIONS", "REGISTER"] {
+        skip(if request == "OPTIONS" { 15 } else { 8 }).await;
+        pbx.expect(request).await;
+    }
+    skip(8).await;
+    assert_eq!(pbx.line_event().await, Event::Unreachable(Fault::NoAnswer));
+}
+
+#[tokio::test]
+async fn a_new_mapping_at_the_nat_is_registered_at_once() {
+    let mut pbx = registrar(&[]).await;
+    for port in [1024, 1024, 1025] {
+        assert!(!pbx.has_unread("REGISTER"));
+        skip(15).await;
+        let options = pbx.expect("").await;
+        let response = options.has(&["OPTIONS sip:pbx "]).reply(200, "").0;
+        pbx.send(&Message(response.replace(";rport", &format!(";rport={port};received=127.0.0.8")))).await;
+        pbx.settle().await;
+    }
+    assert!(pbx.has_unread("REGISTER"));
+}
+
+#[tokio::test]
+async fn a_call_takes_the_service_route_and_names_telephone_numbers() {
+    let mut pbx =
+        registrar(&["Service-Route: <sip:orig@a;lr>, <sip:b;lr>", "Service-Route: <sip:c;lr>"]).await;
+    let party = pbx.dialer.ring(ring("+34600111222")).await.unwrap();
+    let invite = pbx.answer("INVITE", 180, "").await;
+    assert_eq!(invite.headers("Route"), ["<sip:orig@a;lr>", "<sip:b;lr>", "<sip:c;lr>"]);
+    invite.has(&["INVITE sip:+34600111222@pbx;user=phone ", "To: <sip:+34600111222@pbx;user=phone>"]);
+    assert_eq!(invite.header("P-Preferred-Identity"), "<sip:+34910000000@pbx;user=phone>");
+    pbx.send(&invite.reply(200, &crate::message::sound(4000, "sendrecv"))).await;
+    assert!(pbx.expect("ACK").await.headers("Route").is_empty());
+    pbx.dialer.hang_up(party, voice::Reason::Busy).await;
+    assert!(pbx.expect("BYE").await.headers("Route").is_empty());
+
+    pbx.dialer.ring(ring("201")).await.unwrap();
+    let invite = pbx.expect("INVITE sip:201@pbx ").await;
+    assert!(!invite.0.contains("user=phone") && invite.headers("P-Preferred-Identity").is_empty());
 }
 
 #[tokio::test]
@@ -42,13 +125,16 @@ async fn a_wrong_password_is_tried_once() {
     assert_eq!(pbx.events.recv().await, Some(Event::Unreachable(Fault::Credentials)));
 }
 
-/// The next message, which has no body.
-async fn read(stream: &mut (impl AsyncRead + Unpin)) -> Message {
+/// The next message, without its body.
+pub async fn read(stream: &mut (impl AsyncRead + Unpin)) -> Message {
     let mut text = String::new();
     while !text.ends_with("\r\n\r\n") {
         text.push(soon("message", stream.read_u8()).await.unwrap().into());
     }
-    Message(text)
+    let message = Message(text);
+    let mut body = vec![0; message.header("Content-Length").parse().unwrap()];
+    stream.read_exact(&mut body).await.unwrap();
+    message
 }
 
 /// Takes a registration, and calls on the same connection.

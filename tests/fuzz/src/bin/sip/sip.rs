@@ -23,6 +23,7 @@ use offer_answer::{Playback, Session};
 use rsipstack::sip::{Method, SipMessage};
 use std::net::Ipv4Addr;
 use std::sync::{Arc, LazyLock};
+use voice::sip::RawTrace;
 use voice::{Number, Party, Prefixes};
 
 static ACCOUNT: LazyLock<Account> = LazyLock::new(|| Account {
@@ -34,6 +35,7 @@ static ACCOUNT: LazyLock<Account> = LazyLock::new(|| Account {
     transport: Transport::Udp,
     registers: true,
     other_peers: Vec::new(),
+    may_reach: Arc::new(|_| true),
     listen: (Ipv4Addr::LOCALHOST, 0).into(),
     advertised: None,
     number: None,
@@ -42,6 +44,7 @@ static ACCOUNT: LazyLock<Account> = LazyLock::new(|| Account {
     lookup: None,
     certificate: None,
     audio: None,
+    traces: None,
     second: None,
 });
 
@@ -105,7 +108,7 @@ pub fn negotiate_with_server(bytes: &[u8]) {
     let local = LocalEndpoint { address: ([192, 0, 2, 9], 6000).into(), key: SrtpKey([7; 30]) };
     let playback = Playback::of_server(local);
     for srtp in [Srtp::Off, Srtp::Optional, Srtp::Required] {
-        let rules = AudioRules { srtp, may_reach: Arc::new(|ip| !ip.is_loopback()) };
+        let rules = AudioRules { srtp, may_reach: Arc::new(|ip| !ip.is_loopback()), latches: false };
         let mut session = Session::new(Origin::new(1, local.address.ip()), Some(rules.clone()));
         let is_usable = session.take_answer(playback.clone(), bytes).is_ok();
         session.take_offer(offer.clone());

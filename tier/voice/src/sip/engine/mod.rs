@@ -183,6 +183,10 @@ impl Engine {
 
     fn tick(&mut self) {
         self.takeover.refuse_overdue();
+        for sockets in self.trunks.all() {
+            let is_live = |id: &str| self.by_call_id.contains_key(id) || self.leaving.contains_key(id);
+            sockets.stack.tracer.hand_over_ended(is_live);
+        }
         let now = Instant::now();
         let is_due = |state: &PartyState| {
             state.due <= now || matches!(state.negotiation, Negotiation::Pause(at) if at <= now)

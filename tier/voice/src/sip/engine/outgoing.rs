@@ -16,7 +16,7 @@ use crate::sip::message::session_timer::SessionTimer;
 use crate::sip::message::{address, response, status};
 use crate::sip::offer_answer::Playback;
 use crate::sip::outgoing_invite::OutgoingInvite;
-use crate::{Attempt, End, Event, Fault, Name, Party, Refusal, Ring, Trunk};
+use crate::{Attempt, End, Event, Fault, Name, Number, Party, Refusal, Ring, Trunk};
 
 /// A PBX confirms an INVITE at once, so this is ample time for its first response.
 const TRYING_TIME: Duration = Duration::from_secs(10);
@@ -48,6 +48,7 @@ impl Engine {
         let mut session = self.new_session(trunk);
         let mut invite = invite_of(&stack.account, &ring).with_body(SDP, session.offer(&playback));
         invite.dialog.trunk = trunk;
+        invite.dialog.preload(stack.service_route.borrow().clone());
         if local.is_some() {
             let interval = SessionTimer::PROPOSED.interval_s.to_string();
             invite = invite.with("Supported", "100rel, timer").with("Session-Expires", interval);
@@ -73,6 +74,10 @@ impl Engine {
     }
 
     pub(super) fn on_progress(&mut self, party: Party, trunk: Trunk, progress: Progress) {
+        if self.parties.get(&party).is_some_and(|state| state.dialog.trunk == trunk) {
+            self.trunks.note_traffic(trunk, !matches!(progress, Progress::NoResponse));
+            self.report_trunks();
+        }
         self.fail_over_if_needed(party, trunk, &progress);
         let state = self.parties.get_mut(&party).filter(|state| state.dialog.trunk == trunk);
         let Some(PartyState { phase: Phase::Rung { is_ringing, .. }, due, .. }) = state else {
@@ -186,6 +191,9 @@ impl Engine {
 
 /// A PBX knows a registered account by `From`, so the number to show goes into the name there. A trunk that knows our
 /// address reads it from `From` itself. Both get it in `P-Asserted-Identity`.
+///
+/// Networks built on IMS want `user=phone` on a global number, and read a registered account's choice of its numbers
+/// from `P-Preferred-Identity`. A call to an extension has neither.
 fn invite_of(account: &Account, ring: &Ring) -> Draft {
     let host = account.host();
     let caller = ring.shown.number.as_ref().or(account.number.as_ref());
@@ -194,9 +202,22 @@ fn invite_of(account: &Account, ring: &Ring) -> Draft {
     let shown = if ring.to.is_outside() { account.number.as_ref() } else { caller };
     let shown = shown.map(&*account.written);
     let shown = shown.as_ref();
-    let named = |number| address::named(name.as_ref(), &address::uri(number, &host));
-    let from = shown.filter(|_| !account.registers).unwrap_or(&account.user);
-    let to = address::uri(&(account.written)(&ring.to), &host);
-    let invite = Dialog::outgoing(&named(from), &to, to.clone()).draft(Method::Invite);
-    invite.with("P-Asserted-Identity", named(shown.unwrap_or(&account.user)))
+    let uri = |number: &Number| {
+        let digits = number.as_str().strip_prefix('+').filter(|_| ring.to.is_outside());
+        let is_global = digits.is_some_and(|digits| digits.bytes().all(|byte| byte.is_ascii_digit()));
+        address::uri(number, &host) + if is_global { ";user=phone" } else { "" }
+    };
+    let from = match shown.filter(|_| !account.registers) {
+        Some(number) => uri(number),
+        None => address::uri(&account.user, &host),
+    };
+    let to = uri(&(account.written)(&ring.to));
+    let invite =
+        Dialog::outgoing(&address::named(name.as_ref(), &from), &to, to.clone()).draft(Method::Invite);
+    let asserted = address::named(name.as_ref(), &uri(shown.unwrap_or(&account.user)));
+    let invite = invite.with("P-Asserted-Identity", asserted);
+    match shown.filter(|_| account.registers && ring.to.is_outside()) {
+        Some(number) => invite.with("P-Preferred-Identity", address::named(None, &uri(number))),
+        None => invite,
+    }
 }

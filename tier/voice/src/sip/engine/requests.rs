@@ -65,6 +65,8 @@ impl Engine {
             return incoming.reply(StatusCode::ServiceUnavailable);
         }
         let stack = incoming.stack.clone();
+        self.trunks.note_traffic(stack.trunk, true);
+        self.report_trunks();
         let Some(dialog) = Dialog::incoming(&incoming.request, incoming.link.clone(), stack.trunk) else {
             return incoming.reply(StatusCode::BadRequest);
         };
@@ -223,5 +225,10 @@ struct NoAudio;
 
 fn offer_of(incoming: &Incoming) -> Result<Option<Description>, NoAudio> {
     let body = incoming.request.body.trim_ascii();
-    (!body.is_empty()).then(|| Description::parse(body).ok_or(NoAudio)).transpose()
+    let rules = incoming.stack.account.audio.as_ref();
+    // Phones offer optional SRTP as two streams. If none is usable, the first gives the reason.
+    let is_unusable =
+        |offer: &Description| rules.is_some_and(|rules| Agreement::with_offer(offer, rules).is_err());
+    let offer = || Description::parse_each(body).into_iter().min_by_key(is_unusable).ok_or(NoAudio);
+    (!body.is_empty()).then(offer).transpose()
 }

@@ -1,8 +1,10 @@
 //! The state of a dialer's one or two trunks, and the choice between them.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use tokio::sync::mpsc;
+use tokio::time::Instant;
 use tokio_util::sync::DropGuard;
 
 use crate::sip::input::Input;
@@ -13,11 +15,25 @@ use crate::{Event, Fault, Trunk};
 
 /// A trunk that responds, but has failed so many calls in a row, is reported as down. It is still tried.
 const FAILED_CALLS_MAX: u32 = 3;
+/// A trunk that ignores OPTIONS is skipped for this long after it has ignored a call, if there is another.
+const SKIPPED_TIME: Duration = Duration::from_secs(60);
+
+/// What is known of a trunk apart from its last REGISTER or OPTIONS.
+#[derive(Clone, Copy)]
+enum Evidence {
+    /// It registers us or has responded to OPTIONS, so its silence means that it is down.
+    AnswersChecks,
+    None,
+    /// It has sent its last call, or has responded to it.
+    CarriedCall,
+    IgnoredCall(Instant),
+}
 
 pub struct TrunkState {
     sockets: Arc<Sockets>,
     /// The result of its last REGISTER or OPTIONS.
     line: Option<Result<(), Fault>>,
+    evidence: Evidence,
     /// The calls in a row that went on to the other trunk, and the error of the last.
     failed_calls: Option<(u32, Fault)>,
     _open: DropGuard,
@@ -29,11 +45,30 @@ impl TrunkState {
         let (sockets, requests) = Sockets::open(account, trunk, inputs).await?;
         let stack = sockets.stack.clone();
         stack.spawn(server_transactions::serve(stack.clone(), requests, inputs.clone()));
-        Ok(Self { sockets: Arc::new(sockets), line: None, failed_calls: None, _open: stack.guard() })
+        let evidence = if stack.account.registers { Evidence::AnswersChecks } else { Evidence::None };
+        Ok(Self {
+            sockets: Arc::new(sockets),
+            line: None,
+            evidence,
+            failed_calls: None,
+            _open: stack.guard(),
+        })
     }
 
+    fn health(&self) -> Option<Result<(), Fault>> {
+        match (&self.line, self.evidence) {
+            (Some(Err(Fault::NoAnswer)), Evidence::CarriedCall) => Some(Ok(())),
+            (line, _) => line.clone(),
+        }
+    }
+
+    /// Whether calls avoid it.
     fn is_down(&self) -> bool {
-        matches!(self.line, Some(Err(_)))
+        match (&self.line, self.evidence) {
+            (Some(Err(Fault::NoAnswer)), Evidence::None | Evidence::CarriedCall) => false,
+            (Some(Err(Fault::NoAnswer)), Evidence::IgnoredCall(at)) => at.elapsed() < SKIPPED_TIME,
+            (line, _) => matches!(line, Some(Err(_))),
+        }
     }
 }
 
@@ -70,10 +105,25 @@ impl Trunks {
         self.second.as_ref().is_some_and(|second| !second.is_down())
     }
 
+    fn state_mut(&mut self, trunk: Trunk) -> &mut TrunkState {
+        self.second.as_mut().filter(|_| trunk == Trunk::Second).unwrap_or(&mut self.first)
+    }
+
     pub fn note_line(&mut self, trunk: Trunk, line: Result<(), Fault>) {
-        let state = self.second.as_mut().filter(|_| trunk == Trunk::Second).unwrap_or(&mut self.first);
+        let state = self.state_mut(trunk);
+        if line.is_ok() {
+            state.evidence = Evidence::AnswersChecks;
+        }
         state.line = Some(line);
         state.failed_calls = None;
+    }
+
+    /// Notes whether a trunk has shown any life in a call.
+    pub fn note_traffic(&mut self, trunk: Trunk, is_heard: bool) {
+        let evidence = &mut self.state_mut(trunk).evidence;
+        if !matches!(evidence, Evidence::AnswersChecks) {
+            *evidence = if is_heard { Evidence::CarriedCall } else { Evidence::IgnoredCall(Instant::now()) };
+        }
     }
 
     /// Counts an outgoing call at the first trunk.
@@ -89,11 +139,11 @@ impl Trunks {
     }
 
     fn state(&self) -> Option<Event> {
-        let first = self.first.line.clone();
+        let first = self.first.health();
         let Some(second) = &self.second else {
             return Some(first?.map_or_else(Event::Unreachable, |()| Event::Registered));
         };
-        Some(match (first, second.line.clone()) {
+        Some(match (first, second.health()) {
             (Some(Err(fault)), Some(Err(_))) => Event::Unreachable(fault),
             (Some(Err(fault)), Some(Ok(()))) => Event::TrunkDown(Trunk::First, fault),
             (Some(Ok(())), Some(Err(fault))) => Event::TrunkDown(Trunk::Second, fault),

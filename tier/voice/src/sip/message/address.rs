@@ -10,7 +10,7 @@ pub struct Address<'a> {
     /// With its quotes, if it has any.
     pub name: &'a str,
     pub uri: &'a str,
-    parameters: &'a str,
+    pub parameters: &'a str,
 }
 
 impl<'a> Address<'a> {

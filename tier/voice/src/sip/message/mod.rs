@@ -6,6 +6,7 @@ pub(crate) mod crypto;
 pub(crate) mod key_press;
 pub(crate) mod parser;
 pub(crate) mod response;
+pub(crate) mod route;
 pub(crate) mod sdp;
 pub(crate) mod server_audio;
 pub(crate) mod session_timer;

@@ -33,7 +33,7 @@ fn description(response: &Response) -> String {
 }
 
 /// Carriers have their own headers, such as `X-Twilio-Error` and `X-Asterisk-HangupCause`.
-fn explains_status(header: &str) -> bool {
+pub fn explains_status(header: &str) -> bool {
     let name = header.to_ascii_lowercase();
     let is_carriers =
         name.starts_with("x-") && ["error", "reason", "cause"].iter().any(|word| name.contains(word));

@@ -1,6 +1,6 @@
 //! SDP session descriptions (RFC 4566, RFC 3264), which are read from one party and rewritten for another.
 //!
-//! Only the first audio stream is carried. Any other is refused, but keeps its position.
+//! Only one audio stream is carried. Any other is refused, but keeps its position.
 
 use std::net::IpAddr;
 
@@ -50,15 +50,24 @@ pub struct Description {
 impl Description {
     /// Reads a body, or the first description in a multipart one. `None` without audio.
     pub fn parse(body: &[u8]) -> Option<Self> {
+        Self::parse_each(body).into_iter().next()
+    }
+
+    /// The same for each of its audio streams, with all the others refused.
+    pub fn parse_each(body: &[u8]) -> Vec<Self> {
         let text = String::from_utf8_lossy(body);
         let lines = text.split(['\r', '\n']).map(str::trim_end).skip_while(|line| *line != "v=0");
         let lines: Vec<&str> = lines.take_while(|line| !line.starts_with("--")).collect();
         let mut sections = lines.chunk_by(|_, next| !next.starts_with("m="));
-        let session = sections.next()?;
+        let session = sections.next().unwrap_or_default();
         let streams: Vec<_> = sections.collect();
         let is_audio = |line: &str| line.starts_with("m=audio ") && !line.starts_with("m=audio 0 ");
-        let audio_stream =
-            streams.iter().position(|stream| is_audio(stream[0])).filter(|_| streams.len() <= STREAMS_MAX)?;
+        let positions =
+            (0..streams.len()).filter(|at| streams.len() <= STREAMS_MAX && is_audio(streams[*at][0]));
+        positions.filter_map(|position| Self::with_stream(session, &streams, position)).collect()
+    }
+
+    fn with_stream(session: &[&str], streams: &[&[&str]], audio_stream: usize) -> Option<Self> {
         let refused =
             |streams: &[&[&str]]| streams.iter().map(|stream| refusal(stream[0])).collect::<Option<_>>();
         let layout = Layout {

@@ -1,6 +1,6 @@
 //! Describes a media server's audio in SDP, and chooses the codec and the encryption from a party's SDP.
 
-use std::net::{IpAddr, SocketAddr};
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 
 use audio::{Codec, Format, LocalEndpoint, RemoteEndpoint};
 use serde::{Deserialize, Serialize};
@@ -72,12 +72,14 @@ impl Agreement {
         // Keys should have the codec's rate, but many phones offer them at 8 kHz beside Opus.
         let (key_payload_type, key_rate) = keys.min_by_key(|(_, rate)| *rate != codec.clock_rate()).unzip();
         let crypto = crypto_of(&theirs.audio, rules.srtp)?;
-        let address = destination_of(&theirs.audio, rules)?;
+        let named = address_in(&theirs.audio)?;
+        let address = destination_of(named, rules)?;
         let remote = RemoteEndpoint {
             address,
             format: Format { codec, payload_type, key_payload_type },
             key: crypto.map(|crypto| crypto.key),
-            receives: theirs.direction.receives && !address.ip().is_unspecified(),
+            // Naming an unspecified address is the hold of RFC 2543.
+            receives: theirs.direction.receives && !named.ip().is_unspecified(),
         };
         let protocol = theirs.audio.protocol.clone();
         Ok(Self { remote, protocol, crypto_tag: crypto.map(|crypto| crypto.tag), key_rate })
@@ -143,17 +145,24 @@ fn crypto_of(audio: &Audio, srtp: Srtp) -> Result<Option<Crypto>, Mismatch> {
     }
 }
 
-/// An unspecified address is the hold of RFC 2543.
-fn destination_of(audio: &Audio, rules: &AudioRules) -> Result<SocketAddr, Mismatch> {
+fn address_in(audio: &Audio) -> Result<SocketAddr, Mismatch> {
     let written = audio.address.split_whitespace().nth(2).unwrap_or_default();
     let ip = written.parse::<IpAddr>().map_err(|_| Mismatch::NoAddress)?.to_canonical();
     if ip.is_multicast() || audio.port == 0 {
         return Err(Mismatch::NoAddress);
     }
-    if !ip.is_unspecified() && !(rules.may_reach)(ip) {
-        return Err(Mismatch::PrivateAddress(ip));
-    }
     Ok(SocketAddr::new(ip, audio.port))
+}
+
+/// An unspecified address makes the media server wait for the party's first packet, and send nothing before.
+fn destination_of(named: SocketAddr, rules: &AudioRules) -> Result<SocketAddr, Mismatch> {
+    if named.ip().is_unspecified() || (rules.may_reach)(named.ip()) {
+        Ok(named)
+    } else if rules.latches {
+        Ok((Ipv4Addr::UNSPECIFIED, named.port()).into())
+    } else {
+        Err(Mismatch::PrivateAddress(named.ip()))
+    }
 }
 
 fn describe(local: &LocalEndpoint, protocol: &str, payloads: &[(u8, Payload)], tag: Option<u32>) -> Audio {

@@ -3,6 +3,7 @@
 use channels::voice::{AudioEncryption, PASSWORD, Server, Settings, SipTransport, second_credentials};
 use futures::FutureExt;
 use futures::future::join_all;
+use media::Deployment;
 use messages::touchpoints::credentials;
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use outside::form::Credentials;
@@ -11,7 +12,7 @@ use std::collections::HashSet;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, UdpSocket};
 use std::sync::Arc;
 use tokio_rustls::rustls::pki_types::ServerName;
-use voice::sip::{Account, AudioRules, Lookup, Srtp, Transport, srv};
+use voice::sip::{Account, AudioRules, Lookup, Reach, Srtp, Transport, srv};
 use voice::{Number, Prefixes};
 use web_base::Tier;
 use web_base::problem::store_fault;
@@ -45,7 +46,11 @@ impl TrunkSetup {
     pub async fn read(tier: &Arc<Tier>, config: &TouchpointConfig) -> Result<(Self, Option<Self>), Fault> {
         let settings: Settings = config.settings.own().map_err(store_fault)?;
         let credentials = credentials::get(&tier.store, &config.touchpoint).await.map_err(store_fault)?;
-        let setup = |settings, credentials| Self { tier: Arc::clone(tier), settings, credentials };
+        let setup = |settings, credentials| Self {
+            tier: Arc::clone(tier),
+            settings,
+            credentials,
+        };
         let second = settings.second_trunk().map(|second| setup(second, second_credentials(&credentials)));
         Ok((setup(settings, credentials), second))
     }
@@ -79,6 +84,7 @@ impl TrunkSetup {
             audio: settings.carries_audio.then(|| self.audio_rules()),
             registers: settings.registers,
             other_peers: settings.other_peers.iter().filter_map(|peer| peer.parse().ok()).collect(),
+            may_reach: self.reach(),
             listen: SocketAddr::new(own, settings.port.unwrap_or(0)),
             advertised: self.tier.config.sip_address,
             number: Number::new(&settings.number).ok(),
@@ -86,6 +92,7 @@ impl TrunkSetup {
             written: Arc::new(move |number| {
                 Number::new(&settings.dialled(number.as_str())).unwrap_or_else(|_| number.clone())
             }),
+            traces: None,
             second: None,
         })
     }
@@ -131,12 +138,20 @@ impl TrunkSetup {
             AudioEncryption::Optional => Srtp::Optional,
             AudioEncryption::Required => Srtp::Required,
         };
+        let latches = match &self.tier.config.media {
+            Deployment::Embedded(settings) => !settings.latch_networks.is_empty(),
+            // Only those servers know their settings.
+            Deployment::Remote(_) => true,
+        };
+        AudioRules { srtp, may_reach: self.reach(), latches }
+    }
+
+    fn reach(&self) -> Reach {
         let tier = Arc::clone(&self.tier);
         // An IP address needs no lookup, so the guard's answer is ready at once.
-        let may_reach = move |ip: IpAddr| {
+        Arc::new(move |ip| {
             matches!(tier.outgoing.resolve(&ip.to_string(), 0, true).now_or_never(), Some(Ok(_)))
-        };
-        AudioRules { srtp, may_reach: Arc::new(may_reach) }
+        })
     }
 }
 
