@@ -267,6 +267,8 @@ interface Calls {
   "entrances/profile": { request: OfTouchpoint, answer: BusinessAccount };
   "entrances/save-profile": { request: SaveProfile, answer: Nothing };
   "calls/test": { request: MakeTestCall, answer: TestCallResult };
+  "calls/traces": { request: OfTouchpoint, answer: Array<TracedCall> };
+  "calls/download-trace": { request: OfTracedCall, answer: SipTraceFile };
   "round-trips/start": { request: StartRoundTrip, answer: RoundTrip };
   "round-trips/latest": { request: Id<string>, answer: LatestRoundTrip };
   "connections/diagnostics": { request: Id<string>, answer: ProviderDiagnostics };
@@ -6661,6 +6663,8 @@ type OfConversation = { conversation: ConversationId, };
 
 type OfTouchpoint = { touchpoint: string, };
 
+type OfTracedCall = { touchpoint: string, call_id: string, };
+
 type OfVersion = { id: string,
 /**
  * 0: the draft.
@@ -10309,6 +10313,8 @@ type SimulatedUse = { channel: Channel,
  */
 act: SimulatedAct | null, };
 
+type SipTraceFile = { text: string, };
+
 /**
  * A file, or a part of one, that could not be read.
  */
@@ -11266,6 +11272,15 @@ connected_by: string, connected_at: number | null,
  * The address that its provider calls.
  */
 hook_address: string, };
+
+/**
+ * A call that has a trace.
+ */
+type TracedCall = { call_id: string, began_at: number, is_incoming: boolean,
+/**
+ * The status of the final response to its INVITE, if it had one.
+ */
+status: number | null, };
 
 /**
  * A workspace's transcripts that are not done.

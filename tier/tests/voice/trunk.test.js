@@ -1,6 +1,7 @@
 // A phone line at a carrier's trunk: its limits, its refusals, and the mistakes of a first set-up.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { assertAccessible, fill, needsBrowser, press } from "../harness/browser/chromium.js";
 import { eventuallyMatch } from "../harness/browser/eventually.js";
@@ -28,6 +29,7 @@ import { CODEC, oneCallASecond, REFUSAL, sipTrunk, udpSocket } from "../harness/
 
 const ROSA = "+34600111222";
 const PEPE = "+34600111333";
+const WEEK_MS = 7 * 86_400_000;
 const DEFAULT_RING_MS = 20_000;
 const numbers = (first, length) => Array.from({ length }, (_, at) => `+${first + at}`);
 
@@ -220,6 +222,52 @@ describe("a line at a trunk", () => {
     assert.deepEqual((await callsOf(firm)).map(({ number }) => number).sort(), ["", PEPE]);
   });
 
+  it("gives a flow and the desk the number that was called first, and no contact to a withheld caller", async () => {
+    const { firm, trunk, line } = await centre({}, { phones: [] });
+    trunk.call(line.port, "266696687", ["Diversion: <sip:+34900123456@trunk>;reason=unconditional"]);
+    const { id } = await until(async () => (await callsOf(firm))[0]);
+    const shown = JSON.stringify(await firm.admin.call("cases/messages", { conversation: id }));
+    assert.match(shown, /"forwarded_from":"\+34900123456"/);
+    assert.doesNotMatch(shown, /266696687/);
+  });
+
+  it("keeps a masked trace of a refused call for its line's administrators, for a week", async () => {
+    const { firm, trunk, line, callOut, ask } = await centre({ refuse: ({ number }) => number === ROSA && ["403 No"] });
+    await callOut(ROSA);
+    const call_id = trunk.dialled[1].id;
+    const listed = await until(async () => (await ask("calls/traces")).find((one) => one.call_id === call_id));
+    assert.deepEqual([listed.is_incoming, listed.status], [false, 403]);
+    const { text } = await ask("calls/download-trace", { call_id });
+    assert.match(text, /^--- \S+Z sent to 127\S+\nINVITE sip:\+346x{8}@.*\nSIP\/2.0 403 No\n.*\nACK /ms);
+    assert.doesNotMatch(text, /111222|Digest/);
+    assert.match(JSON.stringify(await firm.admin.call("audit")), new RegExp(call_id));
+
+    const request = { touchpoint: line.touchpoint, call_id };
+    for (const name of ["calls/traces", "calls/download-trace"]) {
+      await assert.rejects((await firm.agent(`Ana ${name.length}`)).call(name, request), { status: 403 });
+      await assert.rejects((await company(account)).admin.call(name, request), { status: 404 });
+    }
+    runSql(account.server, `UPDATE sip_trace SET began_at = began_at - ${WEEK_MS} WHERE call_id = '${call_id}'`);
+    await firm.settle();
+    await assert.rejects(ask("calls/download-trace", { call_id }), /has no trace/);
+  });
+
+  it("keeps the newest traces of a line, and deletes them with it", async () => {
+    const { firm, line, ask } = await centre({}, { phones: [] });
+    const own = `touchpoint = '${line.touchpoint}'`;
+    const count = (more) => Number(runSql(account.server, `SELECT count(*) FROM sip_trace WHERE ${own} AND ${more}`));
+    runSql(
+      account.server,
+      `WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1000) INSERT INTO sip_trace
+      SELECT '${line.touchpoint}', 'old' || i, 'old' || i, ${Date.now()} - i, 1, i % 2, NULL, '' FROM n`,
+    );
+    const { trace } = await ask("calls/test", { number: ROSA });
+    assert.equal((await ask("calls/traces"))[0].call_id, trace.request_id);
+    assert.deepEqual([count("is_answered = 1"), count("is_answered = 0"), count("id = 'old999'")], [500, 500, 0]);
+    await firm.admin.call("Admin/DeleteTouchpoint", { id: line.touchpoint });
+    assert.equal(count("1 = 1"), 0);
+  });
+
   it("makes a test call for an administrator, within the prefixes and the daily limit", async () => {
     const { firm, trunk, line, ask } = await centre({}, { phones: [] });
     const agent = await firm.agent("Ana");
@@ -269,5 +317,16 @@ describe("a line at a trunk", () => {
     await eventuallyMatch(verdict, /rejected the user or the password.*407.*Enter the password again/s);
     await assertAccessible(page);
     await press(dialog, "Close");
+
+    async function downloadFrom(place) {
+      const [file] = await Promise.all([page.waitForEvent("download"), press(place, "Download SIP trace")]);
+      assert.match(readFileSync(await file.path(), "utf8"), /SIP\/2.0 407 .*Proxy-Authorization: \[removed\]/s);
+    }
+    await downloadFrom(page.getByRole("table", { name: "Request log" }));
+    await press(page, "SIP traces");
+    const traces = page.getByRole("dialog", { name: "SIP traces" });
+    await eventuallyMatch(() => traces.getByRole("table").innerText(), /Outgoing\s+Not connected \(407\)/);
+    await assertAccessible(page);
+    await downloadFrom(traces);
   });
 });

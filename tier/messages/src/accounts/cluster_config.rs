@@ -187,7 +187,9 @@ pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     tx.wake(Topic::Directory(domain));
     tx.run("DELETE FROM daily_limit WHERE subject = $1", args![id]).await?;
     store::jobs::throttle::remove(tx, id).await?;
-    for table in ["entrance", "former_secret", "credential", "feed", "health", "exchange", "line"] {
+    for table in
+        ["entrance", "former_secret", "credential", "feed", "health", "exchange", "sip_trace", "line"]
+    {
         tx.run(&format!("DELETE FROM {table} WHERE touchpoint = $1"), args![id]).await?;
     }
     for kind in [

@@ -298,6 +298,7 @@ pub static SCHEMA: Schema = Schema {
                 Script::Both(include_str!("../../migrations/unreleased/0045-call-audio.sql")),
                 Script::Both(include_str!("../../migrations/unreleased/0045-statuses.sql")),
                 Script::Both(include_str!("../../migrations/unreleased/0045-checksums.sql")),
+                Script::Both(include_str!("../../migrations/unreleased/0045-sip-traces.sql")),
             ],
             backfills: crate::staff::request_texts::BACKFILLS,
             oldest_reader: 45,

@@ -118,6 +118,8 @@ const TABLES: &[(Link, &[&str])] = &[
     (Link::None, &["rule", "rule_hour", "queue_alarm", "daily_limit", "throttle", "connection_exchange"]),
     // It has an administrator's address, encrypted, and only until the test message is sent.
     (Link::None, &["round_trip"]),
+    // Names and numbers are masked before a trace is stored.
+    (Link::None, &["sip_trace"]),
     // A webhook belongs to no contact yet, and goes once its job has run.
     (Link::None, &["arrival"]),
     // These have fingerprints alone. An opt-out must outlast its contact.

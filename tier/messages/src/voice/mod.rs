@@ -8,5 +8,6 @@ pub mod calls;
 pub mod conferences;
 pub mod prompts;
 pub mod recordings;
+pub mod sip_traces;
 pub mod sms_links;
 pub mod spoken;

@@ -8,13 +8,17 @@ import { codesOf } from "./test-report.js";
 const DOWNLOAD_MS = 60_000;
 
 /** With seconds, for comparing with the provider's own log. */
-const exactTime = new Intl.DateTimeFormat(locale, { dateStyle: "short", timeStyle: "medium" }).format;
+export const exactTime = new Intl.DateTimeFormat(locale, { dateStyle: "short", timeStyle: "medium" }).format;
 
 /** @param {Api.LoggedRequest} exchange */
 const identifiers = ({ trace }) => [h("div", {}, codesOf(trace) || "–"), h("small", {}, trace?.request_id)];
 
-/** @param {Api.LoggedRequest[]} log newest first @param {import("./error-texts.js").ErrorTexts} words */
-export function requestLog(log, words) {
+/**
+ * @param {Api.LoggedRequest[]} log newest first
+ * @param {import("./error-texts.js").ErrorTexts} words
+ * @param {(entry: Api.LoggedRequest) => HTMLElement | false} [more] what follows an entry's identifiers
+ */
+export function requestLog(log, words, more) {
   const rows = log.map((one, at) => ({ ...one, id: `${at}` }));
 
   /** Only the newest failure of each cause has the remedy. @param {Api.LoggedRequest} exchange */
@@ -37,7 +41,7 @@ export function requestLog(log, words) {
       [t("made_at"), (one) => exactTime(one.made_at)],
       [t("action"), (one) => word("request_kind", one.kind)],
       [t("outcome"), outcome, "prose"],
-      [t("provider_code"), identifiers, "identifiers"],
+      [t("provider_code"), (one) => [...identifiers(one), more?.(one)], "identifiers"],
       [t("request_duration"), (one) => (one.duration_ms == null ? "–" : `${number(one.duration_ms)} ms`), "unbroken"],
     ]),
   );
@@ -47,11 +51,16 @@ export function requestLog(log, words) {
 export const diagnosticsButton = (load) =>
   button(t("download_diagnostics"), async () => {
     const diagnostics = await load();
-    const file = new Blob([`${JSON.stringify(diagnostics, withReadableTimes, 2)}\n`], { type: "application/json" });
-    const href = URL.createObjectURL(file);
-    h("a", { href, download: `centralita-diagnostics-${diagnostics.provider}.json` }).click();
-    setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
+    const text = `${JSON.stringify(diagnostics, withReadableTimes, 2)}\n`;
+    saveFile(`centralita-diagnostics-${diagnostics.provider}.json`, text, "application/json");
   });
+
+/** @param {string} name @param {string} text @param {string} type */
+export function saveFile(name, text, type) {
+  const href = URL.createObjectURL(new Blob([text], { type }));
+  h("a", { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
+}
 
 /** @param {string} key @param {unknown} value */
 const withReadableTimes = (key, value) =>

@@ -7,6 +7,7 @@ import { button, facts } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
 import { touchpointErrorTexts } from "./error-texts.js";
 import { diagnosticsButton, requestLog } from "./request-log.js";
+import { traceOfEntry, tracesButton } from "./sip-traces.js";
 import { testCallButton } from "./test-call.js";
 import { reportArea } from "./test-report.js";
 import { testTouchpoint } from "./touchpoint-test.js";
@@ -90,7 +91,7 @@ export async function healthPanel(config, connector, signal) {
             of("out")?.cause && summary("out", of("out"), words, settleOut, t("line_calls")),
           ]
         : directions.map((way) => summary(way, of(way), words, way === "out" && settleOut)),
-      requestLog(log, words),
+      requestLog(log, words, (entry) => traceOfEntry(config, entry)),
     );
   }
 
@@ -98,5 +99,6 @@ export async function healthPanel(config, connector, signal) {
   const tester = button(t("test"), () => testTouchpoint(config, report, load), { look: "primary" });
   const diagnostics = diagnosticsButton(() => call("entrances/diagnostics", { touchpoint }));
   poll(load, REFRESH_MS, signal);
-  return [h("div", "bar test-tools", tester, testCallButton(config, load), diagnostics), report, state];
+  const tools = [tester, testCallButton(config, load), tracesButton(config), diagnostics];
+  return [h("div", "bar test-tools", tools), report, state];
 }

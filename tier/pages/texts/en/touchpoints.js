@@ -504,6 +504,17 @@ export const staff = {
   "sip.concurrent_calls": "Concurrent calls",
   "sip.concurrent_calls_hint":
     "Further callers hear a busy tone. A call takes two of a trunk’s channels, and briefly three with music or in a transfer. The default is 1,000.",
+  "sip.traces": "SIP traces",
+  "sip.traces_text":
+    "A trace has the SIP messages of one call, for your carrier. Passwords, keys and names are removed, and customers’ numbers are masked. A call is listed about ten seconds after its end, for up to seven days.",
+  "sip.trace": "Trace",
+  "sip.download_trace": "Download SIP trace",
+  "sip.trace_call": "Call",
+  "sip.trace_incoming": "Incoming",
+  "sip.trace_outgoing": "Outgoing",
+  "sip.trace_answered": "Answered ({status})",
+  "sip.trace_unanswered": "Not connected ({status})",
+  "sip.trace_no_response": "No final response",
   "sip.test_call": "Test call",
   "sip.test_call_text":
     "The line rings this phone for up to 25 s, and hangs up when you answer. Your carrier may bill the call.",

@@ -149,6 +149,7 @@ export const staff = {
   "audit_action.Supervisor/Transfer": "Transfirió una conversación",
   "audit_action.Supervisor/ForceClose": "Cerró una conversación",
   "audit_action.Supervisor/Reprioritise": "Cambió la prioridad de una conversación",
+  "audit_action.calls/download-trace": "Descargó la traza SIP de una llamada",
   "audit_action.calls/test": "Hizo una llamada de prueba",
   "audit_action.recordings/pause": "Pausó una grabación",
   "audit_action.recordings/resume": "Reanudó una grabación",

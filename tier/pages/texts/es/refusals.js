@@ -380,6 +380,8 @@ export const refusals = {
     "«{typed}» no es la dirección de una centralita. Debe tener el formato pbx.example.com o pbx.example.com:5060.",
   no_dial_prefix: "«{typed}» no es el comienzo de un número ni de una extensión. Debe tener el formato +34, +34 6 o 2.",
   bad_call_limit: "Un límite de llamadas debe estar entre 1 y {max}, o vacío para usar el predeterminado.",
+  no_sip_trace:
+    "Esta llamada no tiene traza. Vuelve a intentarlo diez segundos después de que termine, o repite la llamada si es antigua.",
   forbidden_test_number:
     "Esta línea no puede marcar el {number}. Escribe otro teléfono o permite su prefijo en los ajustes.",
   ring_time: "Un teléfono debe sonar entre {min} y {max} segundos.",

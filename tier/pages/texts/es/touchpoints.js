@@ -515,6 +515,17 @@ export const staff = {
   "sip.concurrent_calls": "Llamadas simultáneas",
   "sip.concurrent_calls_hint":
     "Quien llame por encima del límite oye el tono de ocupado. Una llamada usa dos canales del troncal, y tres por un momento con música o al transferirla. El valor predeterminado es 1000.",
+  "sip.traces": "Trazas SIP",
+  "sip.traces_text":
+    "Una traza contiene los mensajes SIP de una llamada, para tu operador. Se quitan las contraseñas, las claves y los nombres, y se enmascaran los números de los clientes. Una llamada aparece unos diez segundos después de terminar, durante siete días como máximo.",
+  "sip.trace": "Traza",
+  "sip.download_trace": "Descargar traza SIP",
+  "sip.trace_call": "Llamada",
+  "sip.trace_incoming": "Entrante",
+  "sip.trace_outgoing": "Saliente",
+  "sip.trace_answered": "Contestada ({status})",
+  "sip.trace_unanswered": "No conectada ({status})",
+  "sip.trace_no_response": "Sin respuesta final",
   "sip.test_call": "Llamada de prueba",
   "sip.test_call_text":
     "La línea llama a este teléfono durante 25 s como máximo y cuelga cuando contestas. Tu operador puede cobrar la llamada.",

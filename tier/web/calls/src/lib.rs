@@ -39,5 +39,6 @@ use web_base::Tier;
 pub fn start(tier: &Arc<Tier>) {
     tier.state::<Metrics>();
     tier.state::<prompts::Prompts>();
+    pbx::traces::start(tier);
     tier.spawn(switchboard::take_over(Arc::clone(tier)));
 }

@@ -37,6 +37,7 @@ pub async fn account(tier: &Arc<Tier>, touchpoint_config: &TouchpointConfig) -> 
 #[derive(Clone)]
 pub struct TrunkSetup {
     tier: Arc<Tier>,
+    touchpoint: String,
     settings: Settings,
     credentials: Credentials,
 }
@@ -48,6 +49,7 @@ impl TrunkSetup {
         let credentials = credentials::get(&tier.store, &config.touchpoint).await.map_err(store_fault)?;
         let setup = |settings, credentials| Self {
             tier: Arc::clone(tier),
+            touchpoint: config.touchpoint.clone(),
             settings,
             credentials,
         };
@@ -92,7 +94,7 @@ impl TrunkSetup {
             written: Arc::new(move |number| {
                 Number::new(&settings.dialled(number.as_str())).unwrap_or_else(|_| number.clone())
             }),
-            traces: None,
+            traces: Some(super::traces::sink(&self.tier, &self.touchpoint)),
             second: None,
         })
     }

@@ -1,6 +1,7 @@
 //! Builds and tests a voice touchpoint's SIP account, and translates the PBX's errors for the touchpoint's health.
 
 mod account;
+pub mod traces;
 
 pub use account::{TrunkSetup, account, prefixes};
 

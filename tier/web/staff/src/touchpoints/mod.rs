@@ -5,6 +5,7 @@ pub(crate) mod diagnostics;
 pub mod oauth;
 pub(crate) mod profiles;
 pub mod settings;
+pub(crate) mod sip_traces;
 pub(crate) mod test_call;
 pub(crate) mod test_messages;
 
@@ -31,12 +32,15 @@ pub(crate) const FEATURE: Feature = Feature {
             "entrances/profile" => profiles::get,
             "entrances/save-profile" => profiles::save,
             "calls/test" => test_call::make,
+            "calls/traces" => sip_traces::list,
+            "calls/download-trace" => sip_traces::download,
             "round-trips/start" => test_messages::start,
             "round-trips/latest" => test_messages::latest;
         [ManageAutomations]:
             "connections/diagnostics" => diagnostics::of_connection;
     },
     not_audited: &[
+        "calls/traces",
         "connectors",
         "entrances",
         "entrances/health",
@@ -44,7 +48,7 @@ pub(crate) const FEATURE: Feature = Feature {
         "entrances/profile",
         "round-trips/latest",
     ],
-    audit_subjects: &[],
+    audit_subjects: &[("calls/download-trace", "/call_id")],
     things: &[("entrances/save", Kind::Touchpoint, "/touchpoint")],
     with_large_body: &["entrances/save-profile"],
 };
