@@ -1,6 +1,7 @@
 //! Phone calls as they are stored. The crate `voice` speaks SIP.
 
 pub mod browser_phones;
+mod call_guest;
 pub(crate) mod call_record;
 pub(crate) mod call_row;
 pub mod callback_guards;

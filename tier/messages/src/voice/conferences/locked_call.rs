@@ -1,10 +1,10 @@
 //! A call and its guests, locked for a change.
 
-use super::guest::{self, Guest};
 use crate::base::signals::Topic;
 use crate::content::message::{self, Draft, Kind};
 use crate::conversations::conversation::{self, Conversation};
 use crate::conversations::threads::Thread;
+use crate::voice::call_guest::{self, Guest};
 use crate::voice::call_record::{self, Call};
 use crate::{ConversationId, Result, Store, Tx, Write};
 
@@ -36,7 +36,7 @@ impl LockedCall {
     async fn lock(tx: Tx, id: &ConversationId) -> Result<Self> {
         let (thread, conversation) = conversation::lock(&tx, id).await?;
         let call = call_record::get(&tx, id).await?;
-        let mut guests = guest::list(&tx, id).await?;
+        let mut guests = call_guest::list(&tx, id).await?;
         guests.retain(Guest::is_live);
         Ok(Self { tx, thread, conversation, call, guests })
     }

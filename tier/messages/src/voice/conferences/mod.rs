@@ -2,11 +2,10 @@
 //!
 //! Staff store what they want. The call's switchboard follows it, and stores what the phones do.
 
-mod guest;
 mod locked_call;
 pub mod lookups;
 mod progress;
 mod requests;
 
-pub use guest::{Guest, Outcome, Role, heir, list};
+pub use crate::voice::call_guest::{Guest, Outcome, Role, heir, list};
 pub use locked_call::LockedCall;

@@ -1,10 +1,10 @@
 //! What the switchboard reports about guests. A report about a guest who has left changes nothing.
 
-use super::guest::{Guest, Outcome, Role};
 use super::locked_call::LockedCall;
 use crate::Result;
 use crate::accounts::daily_limits;
 use crate::base::signals::Topic;
+use crate::voice::call_guest::{Guest, Outcome, Role};
 
 impl LockedCall {
     /// Records that a guest has answered.

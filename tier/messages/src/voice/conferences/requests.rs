@@ -1,11 +1,11 @@
 //! What a call's owner, its guests and supervisors ask for.
 
-use super::guest::{Guest, Outcome, Role, heir};
 use super::locked_call::LockedCall;
 use super::lookups;
 use crate::accounts::daily_limits;
 use crate::conversations::agent_actions;
 use crate::touchpoints::touchpoint_configs;
+use crate::voice::call_guest::{Guest, Outcome, Role, heir};
 use crate::{Error, Result, Write, new_id};
 
 /// With the customer and the owner, a conference has six people.
