@@ -2112,7 +2112,7 @@ type CallMethod = "post" | "put" | "patch" | "get" | "delete";
 /**
  * The way in which a call has ended.
  */
-type CallOutcome = "" | "completed" | "abandoned" | "cancelled" | "busy" | "no_answer" | "wrong_number" | "failed" | "agent_unreached" | "refused" | "closed" | "text_sent" | "voicemail" | "interrupted";
+type CallOutcome = "" | "completed" | "abandoned" | "cancelled" | "busy" | "no_answer" | "wrong_number" | "failed" | "agent_unreached" | "refused" | "closed" | "text_sent" | "voicemail" | "forwarded" | "interrupted";
 
 /**
  * Whether a call is being recorded. The owner's requests stay `Pausing` and `Resuming` until they take effect.
@@ -3513,7 +3513,11 @@ daily_limit_until: number | null,
 /**
  * For administrators: whether a restore awaits them.
  */
-has_restore_notice: boolean, has_companies: boolean,
+has_restore_notice: boolean,
+/**
+ * For supervisors and administrators: a recent call to an emergency number.
+ */
+emergency_notice: EmergencyNotice | null, has_companies: boolean,
 /**
  * The swaps that wait for the user's answer. Absent without a desk or a published week.
  */
@@ -3735,6 +3739,11 @@ type EmbeddingProgress = {
 due_at: number | null, passages: number, embedded: number, failure: BotFailure | null, };
 
 type EmbeddingStatus = { progress: EmbeddingProgress | null, };
+
+/**
+ * A workspace's latest emergency call.
+ */
+type EmergencyNotice = { agent_name: string, called_at: number, shown_until: number, };
 
 type EnableRule = { id: string, is_enabled: boolean, };
 
@@ -4036,7 +4045,7 @@ type FlowAudioSource = { "prompt": string } | { "text": string };
 /**
  * The thing that a run waits for.
  */
-type FlowAwaited = "customer" | "pause" | "time" | "figures" | "response" | "bot" | "action" | "agent" | "link" | "callback" | "playback" | "keys" | "voicemail";
+type FlowAwaited = "customer" | "pause" | "time" | "figures" | "response" | "bot" | "action" | "agent" | "link" | "callback" | "playback" | "keys" | "voicemail" | "forward";
 
 /**
  * A branch of a condition.
@@ -4178,7 +4187,7 @@ after: unknown, };
 /**
  * How a run has ended.
  */
-type FlowEnding = "assigned" | "closed" | "link_sent" | "callback" | "voicemail" | "fallback" | "left";
+type FlowEnding = "assigned" | "closed" | "link_sent" | "callback" | "voicemail" | "forwarded" | "fallback" | "left";
 
 /**
  * An exit of a step.
@@ -4279,7 +4288,7 @@ splits: { [key in string]: string }, };
 /**
  * An error. Pages translate it by its code; `field` is a field of the file.
  */
-type FlowFault = { "code": "format", format: number, } | { "code": "missing", field: string, } | { "code": "too_long", field: string, max: number, } | { "code": "too_many", field: string, max: number, } | { "code": "out_of_range", field: string, min: number, max: number, } | { "code": "twice", name: string, } | { "code": "open_exit", exit: string, } | { "code": "unknown_exit", exit: string, } | { "code": "unknown_step", name: string, } | { "code": "unreachable" } | { "code": "loop" } | { "code": "recursion", name: string, } | { "code": "unknown_queue", name: string, } | { "code": "unknown_agent", name: string, } | { "code": "unknown_skill", name: string, } | { "code": "unknown_bot", name: string, } | { "code": "unknown_connection", name: string, } | { "code": "unknown_flow", name: string, } | { "code": "unknown_touchpoint", name: string, } | { "code": "no_sms", name: string, } | { "code": "no_link", name: string, } | { "code": "no_chat", name: string, } | { "code": "bad_page" } | { "code": "ambiguous", name: string, } | { "code": "unknown_variable", name: string, } | { "code": "unknown_name", name: string, } | { "code": "bad_variable", name: string, } | { "code": "open_blank" } | { "code": "bad_expression", detail: string, } | { "code": "shares", sum: number, } | { "code": "empty_range" } | { "code": "skills_and_agent" } | { "code": "inbox_for_all" } | { "code": "bad_address" } | { "code": "bad_header", name: string, } | { "code": "secret", name: string, } | { "code": "only_in_actions", name: string, } | { "code": "only_in_flows", name: string, } | { "code": "no_value", name: string, } | { "code": "not_a_condition" } | { "code": "no_conversation" } | { "code": "wrong_service", service: string, } | { "code": "unknown_tag", name: string, } | { "code": "not_one_of", field: string, choices: string, } | { "code": "bad_recipient", name: string, } | { "code": "bad_ticket_field", name: string, } | { "code": "bad_case_field", name: string, } | { "code": "bad_path" } | { "code": "variable_without_wait" } | { "code": "timeout_loop", exit: string, } | { "code": "bad_language", name: string, } | { "code": "unknown_label", name: string, } | { "code": "card_without_title" } | { "code": "incomplete_link" } | { "code": "bad_link" } | { "code": "unknown_picture" } | { "code": "unknown_prompt", name: string, } | { "code": "bad_keys" } | { "code": "secret_needs_code" } | { "code": "secret_variable", name: string, };
+type FlowFault = { "code": "format", format: number, } | { "code": "missing", field: string, } | { "code": "too_long", field: string, max: number, } | { "code": "too_many", field: string, max: number, } | { "code": "out_of_range", field: string, min: number, max: number, } | { "code": "twice", name: string, } | { "code": "open_exit", exit: string, } | { "code": "unknown_exit", exit: string, } | { "code": "unknown_step", name: string, } | { "code": "unreachable" } | { "code": "loop" } | { "code": "recursion", name: string, } | { "code": "unknown_queue", name: string, } | { "code": "unknown_agent", name: string, } | { "code": "unknown_skill", name: string, } | { "code": "unknown_bot", name: string, } | { "code": "unknown_connection", name: string, } | { "code": "unknown_flow", name: string, } | { "code": "unknown_touchpoint", name: string, } | { "code": "no_sms", name: string, } | { "code": "no_link", name: string, } | { "code": "no_chat", name: string, } | { "code": "bad_page" } | { "code": "bad_phone" } | { "code": "ambiguous", name: string, } | { "code": "unknown_variable", name: string, } | { "code": "unknown_name", name: string, } | { "code": "bad_variable", name: string, } | { "code": "open_blank" } | { "code": "bad_expression", detail: string, } | { "code": "shares", sum: number, } | { "code": "empty_range" } | { "code": "skills_and_agent" } | { "code": "inbox_for_all" } | { "code": "bad_address" } | { "code": "bad_header", name: string, } | { "code": "secret", name: string, } | { "code": "only_in_actions", name: string, } | { "code": "only_in_flows", name: string, } | { "code": "no_value", name: string, } | { "code": "not_a_condition" } | { "code": "no_conversation" } | { "code": "wrong_service", service: string, } | { "code": "unknown_tag", name: string, } | { "code": "not_one_of", field: string, choices: string, } | { "code": "bad_recipient", name: string, } | { "code": "bad_ticket_field", name: string, } | { "code": "bad_case_field", name: string, } | { "code": "bad_path" } | { "code": "variable_without_wait" } | { "code": "timeout_loop", exit: string, } | { "code": "bad_language", name: string, } | { "code": "unknown_label", name: string, } | { "code": "card_without_title" } | { "code": "incomplete_link" } | { "code": "bad_link" } | { "code": "unknown_picture" } | { "code": "unknown_prompt", name: string, } | { "code": "bad_keys" } | { "code": "secret_needs_code" } | { "code": "secret_variable", name: string, };
 
 /**
  * The current state of some queues and of an agent.
@@ -4301,7 +4310,7 @@ has_callbacks: boolean, };
 /**
  * An input of a run.
  */
-type FlowInput = { "says": string } | "pause" | { "keys": string } | "played" | "timeout" | { "facts": FlowFacts } | { "figures": FlowFigures } | { "response": FlowResponse } | { "bot": BotReply } | { "done": string } | { "failure": string } | "taken" | "left" | { "interrupted": string };
+type FlowInput = { "says": string } | "pause" | { "keys": string } | "played" | "timeout" | { "facts": FlowFacts } | { "figures": FlowFigures } | { "response": FlowResponse } | { "bot": BotReply } | { "done": string } | { "failure": string } | "busy" | { "refused": string } | "taken" | "left" | { "interrupted": string };
 
 /**
  * A line of a test run's conversation.
@@ -4363,7 +4372,7 @@ type FlowOutcome = {
  */
 ending: FlowEnding,
 /**
- * The queues with the agent or the skills; the touchpoint of a link; or the disposition.
+ * The queues with the agent or the skills; the touchpoint of a link; the number of a forwarded call; or the disposition.
  */
 destination: string, };
 
@@ -4409,7 +4418,7 @@ type FlowProblem = {
 /**
  * The step; empty for the flow as a whole.
  */
-step: string, } & ({ "code": "format", format: number, } | { "code": "missing", field: string, } | { "code": "too_long", field: string, max: number, } | { "code": "too_many", field: string, max: number, } | { "code": "out_of_range", field: string, min: number, max: number, } | { "code": "twice", name: string, } | { "code": "open_exit", exit: string, } | { "code": "unknown_exit", exit: string, } | { "code": "unknown_step", name: string, } | { "code": "unreachable" } | { "code": "loop" } | { "code": "recursion", name: string, } | { "code": "unknown_queue", name: string, } | { "code": "unknown_agent", name: string, } | { "code": "unknown_skill", name: string, } | { "code": "unknown_bot", name: string, } | { "code": "unknown_connection", name: string, } | { "code": "unknown_flow", name: string, } | { "code": "unknown_touchpoint", name: string, } | { "code": "no_sms", name: string, } | { "code": "no_link", name: string, } | { "code": "no_chat", name: string, } | { "code": "bad_page" } | { "code": "ambiguous", name: string, } | { "code": "unknown_variable", name: string, } | { "code": "unknown_name", name: string, } | { "code": "bad_variable", name: string, } | { "code": "open_blank" } | { "code": "bad_expression", detail: string, } | { "code": "shares", sum: number, } | { "code": "empty_range" } | { "code": "skills_and_agent" } | { "code": "inbox_for_all" } | { "code": "bad_address" } | { "code": "bad_header", name: string, } | { "code": "secret", name: string, } | { "code": "only_in_actions", name: string, } | { "code": "only_in_flows", name: string, } | { "code": "no_value", name: string, } | { "code": "not_a_condition" } | { "code": "no_conversation" } | { "code": "wrong_service", service: string, } | { "code": "unknown_tag", name: string, } | { "code": "not_one_of", field: string, choices: string, } | { "code": "bad_recipient", name: string, } | { "code": "bad_ticket_field", name: string, } | { "code": "bad_case_field", name: string, } | { "code": "bad_path" } | { "code": "variable_without_wait" } | { "code": "timeout_loop", exit: string, } | { "code": "bad_language", name: string, } | { "code": "unknown_label", name: string, } | { "code": "card_without_title" } | { "code": "incomplete_link" } | { "code": "bad_link" } | { "code": "unknown_picture" } | { "code": "unknown_prompt", name: string, } | { "code": "bad_keys" } | { "code": "secret_needs_code" } | { "code": "secret_variable", name: string, });
+step: string, } & ({ "code": "format", format: number, } | { "code": "missing", field: string, } | { "code": "too_long", field: string, max: number, } | { "code": "too_many", field: string, max: number, } | { "code": "out_of_range", field: string, min: number, max: number, } | { "code": "twice", name: string, } | { "code": "open_exit", exit: string, } | { "code": "unknown_exit", exit: string, } | { "code": "unknown_step", name: string, } | { "code": "unreachable" } | { "code": "loop" } | { "code": "recursion", name: string, } | { "code": "unknown_queue", name: string, } | { "code": "unknown_agent", name: string, } | { "code": "unknown_skill", name: string, } | { "code": "unknown_bot", name: string, } | { "code": "unknown_connection", name: string, } | { "code": "unknown_flow", name: string, } | { "code": "unknown_touchpoint", name: string, } | { "code": "no_sms", name: string, } | { "code": "no_link", name: string, } | { "code": "no_chat", name: string, } | { "code": "bad_page" } | { "code": "bad_phone" } | { "code": "ambiguous", name: string, } | { "code": "unknown_variable", name: string, } | { "code": "unknown_name", name: string, } | { "code": "bad_variable", name: string, } | { "code": "open_blank" } | { "code": "bad_expression", detail: string, } | { "code": "shares", sum: number, } | { "code": "empty_range" } | { "code": "skills_and_agent" } | { "code": "inbox_for_all" } | { "code": "bad_address" } | { "code": "bad_header", name: string, } | { "code": "secret", name: string, } | { "code": "only_in_actions", name: string, } | { "code": "only_in_flows", name: string, } | { "code": "no_value", name: string, } | { "code": "not_a_condition" } | { "code": "no_conversation" } | { "code": "wrong_service", service: string, } | { "code": "unknown_tag", name: string, } | { "code": "not_one_of", field: string, choices: string, } | { "code": "bad_recipient", name: string, } | { "code": "bad_ticket_field", name: string, } | { "code": "bad_case_field", name: string, } | { "code": "bad_path" } | { "code": "variable_without_wait" } | { "code": "timeout_loop", exit: string, } | { "code": "bad_language", name: string, } | { "code": "unknown_label", name: string, } | { "code": "card_without_title" } | { "code": "incomplete_link" } | { "code": "bad_link" } | { "code": "unknown_picture" } | { "code": "unknown_prompt", name: string, } | { "code": "bad_keys" } | { "code": "secret_needs_code" } | { "code": "secret_variable", name: string, });
 
 /**
  * The result of an attempt to publish.
@@ -4594,7 +4603,7 @@ exits: { [key in string]: string },
 /**
  * Its texts in other languages, by the language's code.
  */
-translations?: { [key in string]: FlowTranslation }, } & ({ "kind": "message" } & MessageStep | { "kind": "question" } & QuestionStep | { "kind": "condition" } & ConditionStep | { "kind": "split" } & SplitStep | { "kind": "hours" } & HoursStep | { "kind": "set" } & SetStep | { "kind": "look_up" } & LookUpStep | { "kind": "action" } & ActionStep | { "kind": "wait" } & WaitStep | { "kind": "bot" } & BotStep | { "kind": "sub_flow" } & SubFlowStep | { "kind": "return" } & ReturnStep | { "kind": "assign" } & AssignStep | { "kind": "send_link" } & SendLinkStep | { "kind": "callback" } & CallbackStep | { "kind": "close" } & CloseStep | { "kind": "send_template" } & SendTemplateStep | { "kind": "voicemail" } & VoicemailStep);
+translations?: { [key in string]: FlowTranslation }, } & ({ "kind": "message" } & MessageStep | { "kind": "question" } & QuestionStep | { "kind": "condition" } & ConditionStep | { "kind": "split" } & SplitStep | { "kind": "hours" } & HoursStep | { "kind": "set" } & SetStep | { "kind": "look_up" } & LookUpStep | { "kind": "action" } & ActionStep | { "kind": "wait" } & WaitStep | { "kind": "bot" } & BotStep | { "kind": "sub_flow" } & SubFlowStep | { "kind": "return" } & ReturnStep | { "kind": "assign" } & AssignStep | { "kind": "send_link" } & SendLinkStep | { "kind": "callback" } & CallbackStep | { "kind": "close" } & CloseStep | { "kind": "send_template" } & SendTemplateStep | { "kind": "voicemail" } & VoicemailStep | { "kind": "forward" } & ForwardStep);
 
 /**
  * The thing that a step sets.
@@ -4834,6 +4843,15 @@ marks_fingerprint: string,
  * The method's error on this history.
  */
 past_error: ForecastPastError, };
+
+/**
+ * Rings a number while the caller hears music, and leaves the two alone once it answers.
+ */
+type ForwardStep = {
+/**
+ * A number with its country code, or an extension. It has no placeholders, so no caller can choose it.
+ */
+number: string, };
 
 type Found = {
 /**
@@ -10692,7 +10710,7 @@ type StartBulkChange = { filter: CaseFilter, action: BulkAction, };
 
 type StartCall = {
 /**
- * Optional with `continues`, or with a whole number.
+ * Optional with `continues`, or with a number.
  */
 contact: ContactId,
 /**

@@ -11,6 +11,8 @@ pub(crate) const OPEN: &str = "open";
 pub(crate) const CLOSED: &str = "closed";
 pub(crate) const FOUND: &str = "found";
 pub(crate) const REFUSED: &str = "refused";
+pub(crate) const BUSY: &str = "busy";
+pub(crate) const NO_ANSWER: &str = "no_answer";
 /// A bot has solved the matter.
 pub const SOLVED: &str = "solved";
 /// A bot, or its customer, asks for a person.

@@ -74,6 +74,8 @@ pub enum Fault {
     NoChat { name: String },
     #[error("the page's address must begin with https:// and a host, and have neither spaces nor #")]
     BadPage,
+    #[error("the number must have its country code, as in +34 600 111 222, or be an extension")]
+    BadPhone,
     #[error("several queues, agents or touchpoints are called '{name}': rename one")]
     Ambiguous { name: String },
     #[error("no step sets the variable '{name}': set it, or give it a first value")]

@@ -86,7 +86,7 @@ fn implied(run: &Run, recording: &Recording) -> Option<Input> {
         Awaited::Pause | Awaited::Time => Some(run.due_input()),
         Awaited::Figures => Some(Input::Figures(Figures::default())),
         Awaited::Playback => Some(Input::Played),
-        Awaited::Action | Awaited::Link | Awaited::Callback | Awaited::Voicemail => {
+        Awaited::Action | Awaited::Link | Awaited::Callback | Awaited::Voicemail | Awaited::Forward => {
             Some(Input::Done(String::new()))
         }
         Awaited::Agent => Some(Input::Taken),

@@ -1,7 +1,7 @@
 // The notices to administrators of touchpoints, connections and rules that keep failing. Each goes when they work again.
 
 import { h } from "../lib/dom.js";
-import { t, word } from "../lib/text.js";
+import { isolated, moment, t, word } from "../lib/text.js";
 import { pbxCause } from "./labels.js";
 import { directory, url } from "./session.js";
 
@@ -41,5 +41,11 @@ function restored() {
   return h("p", "notice", t("restore_notice"), h("a", { href: url("/admin/failures") }, t("restore_notice_link")));
 }
 
+function emergencyCall() {
+  const notice = directory.emergency_notice;
+  if (!notice || notice.shown_until < Date.now()) return null;
+  return h("p", "notice", t("emergency_notice", { name: isolated(notice.agent_name), time: moment(notice.called_at) }));
+}
+
 /** The frame draws them again each second. */
-export const notices = () => [restored(), failingTouchpoints(), failingAutomations(), reachedLimit()];
+export const notices = () => [emergencyCall(), restored(), failingTouchpoints(), failingAutomations(), reachedLimit()];

@@ -39,8 +39,10 @@ pub struct Adopted {
 pub struct Ring {
     /// The number to dial.
     pub to: Number,
-    /// The caller that the phone shows. An outside phone gets the account's number, and this as a name alone.
+    /// The caller that the phone shows. An outside phone gets our own number, and this as a name alone.
     pub shown: Caller,
+    /// Our own number for this call. `None` stands for the account's.
+    pub from: Option<Number>,
     /// The party that it will probably be joined to, so that both agree on a codec. This does not join them.
     pub with: Option<Party>,
 }

@@ -1,6 +1,6 @@
 //! The forms of the voice connectors.
 
-use super::settings::{PORT_MIN, RING_S, RING_S_DEFAULT};
+use super::settings::{CALLS_PER_AGENT_DEFAULT, PORT_MIN, RING_S, RING_S_DEFAULT};
 use super::{PASSWORD, PRIVATE_KEY, SECOND_PASSWORD, SECOND_PRIVATE_KEY};
 use outside::form::{Choice, Control, Field};
 
@@ -29,6 +29,20 @@ const CARRIES_AUDIO: Field =
     Field::new("carries_audio", "sip.carries_audio", Control::Checkbox).hint("sip.carries_audio_hint");
 const NUMBER: Field = Field::new("number", "sip.number", Control::Text).hint("sip.number_hint");
 const PREFIXES: Field = Field::new("prefixes", "sip.prefixes", Control::Lines).hint("sip.prefixes_hint");
+const BARRED_PREFIXES: Field =
+    Field::new("barred_prefixes", "sip.barred_prefixes", Control::Lines).hint("sip.barred_prefixes_hint");
+const LINE_NUMBER: &[Field] = &[
+    Field::new("number", "sip.numbers_number", Control::Text).required(),
+    Field::new("name", "sip.numbers_name", Control::Text),
+    // The touchpoint's page offers the queues.
+    Field::new("queue", "sip.numbers_queue", Control::Text),
+];
+const NUMBERS: Field =
+    Field::new("numbers", "sip.numbers", Control::Rows { fields: LINE_NUMBER }).hint("sip.numbers_hint");
+const AGENT_LIMIT: Control = Control::Number { min: 1, preset: Some(CALLS_PER_AGENT_DEFAULT as i64) };
+const CALLS_PER_AGENT: Field = Field::new("calls_per_agent", "sip.calls_per_agent", AGENT_LIMIT)
+    .hint("sip.calls_per_agent_hint")
+    .advanced();
 const RING_TIME: Control =
     Control::Number { min: *RING_S.start() as i64, preset: Some(RING_S_DEFAULT as i64) };
 const RING: Field = Field::new("ring_s", "sip.ring", RING_TIME).hint("sip.ring_hint").advanced();
@@ -55,14 +69,17 @@ pub(super) const SIP: &[Field] = &[
     Field::new("user", "sip.user", Control::Text).hint("sip.user_hint").required(),
     Field::new(PASSWORD, "sip.password", Control::Secret).hint("sip.password_hint").tied_to("server"),
     NUMBER,
+    NUMBERS,
     CARRIES_AUDIO,
     Field::new("music", "sip.music", Control::Text).hint("sip.music_hint"),
     PREFIXES,
+    BARRED_PREFIXES,
     ENABLED,
     Field::new("dial_format", "sip.format", Control::Select { options: DIAL_FORMATS }).advanced(),
     RING,
     CALL_RATE,
     CONCURRENT_CALLS,
+    CALLS_PER_AGENT,
     Field::new("domain", "sip.domain", Control::Text).hint("sip.domain_hint").advanced(),
     Field::new("auth_user", "sip.auth_user", Control::Text).hint("sip.auth_user_hint").advanced(),
     Field::new("registers", "sip.registers", Control::Checkbox).hint("sip.registers_hint").advanced(),
@@ -101,5 +118,15 @@ pub(super) const SIP: &[Field] = &[
         .tied_to("second_certificate"),
 ];
 
-pub(super) const SIMULATED: &[Field] =
-    &[NUMBER, CARRIES_AUDIO, PREFIXES, ENABLED, RING, CALL_RATE, CONCURRENT_CALLS];
+pub(super) const SIMULATED: &[Field] = &[
+    NUMBER,
+    NUMBERS,
+    CARRIES_AUDIO,
+    PREFIXES,
+    BARRED_PREFIXES,
+    ENABLED,
+    RING,
+    CALL_RATE,
+    CONCURRENT_CALLS,
+    CALLS_PER_AGENT,
+];

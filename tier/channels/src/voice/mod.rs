@@ -1,9 +1,12 @@
 //! Telephone calls: the settings of an account at a PBX. The crate `voice` speaks SIP with them.
 
 mod dialling;
+mod emergency;
 mod encryption;
 mod errors;
 mod form;
+mod guard;
+mod numbers;
 mod second_trunk;
 mod server;
 mod settings;
@@ -11,6 +14,8 @@ mod settings;
 pub use dialling::DialFormat;
 pub use encryption::AudioEncryption;
 pub use errors::ERRORS;
+pub use guard::{ChosenBy, Dialable, Forbidden};
+pub use numbers::LineNumber;
 pub use second_trunk::second_credentials;
 pub use server::{Server, SipTransport};
 pub use settings::Settings;

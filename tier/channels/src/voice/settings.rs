@@ -2,6 +2,7 @@
 
 use super::dialling::{self, DialFormat};
 use super::encryption::{self, AudioEncryption};
+use super::numbers::{self, LineNumber};
 use super::second_trunk::{SecondTrunk, second_credentials};
 use super::server::{Address, Server, SipTransport, without_scheme};
 use super::{PRIVATE_KEY, form};
@@ -21,6 +22,8 @@ pub(super) const PORT_MIN: u16 = 1024;
 pub(super) const RING_S: RangeInclusive<u16> = 5..=180;
 pub(super) const RING_S_DEFAULT: u16 = 30;
 const CALL_LIMIT_MAX: u32 = 1_000;
+pub(super) const CALLS_PER_AGENT_DEFAULT: u32 = 1_000;
+const CALLS_PER_AGENT_MAX: u32 = 100_000;
 const NAME_MAX: usize = 64;
 
 /// The settings of a voice touchpoint. The simulated phone has only some of them.
@@ -55,8 +58,12 @@ pub struct Settings {
     pub other_peers: Vec<String>,
     /// The number that customers see, in E.164 or as an extension. May be empty.
     pub number: String,
+    /// Its further numbers, with their names and queues.
+    pub numbers: Vec<LineNumber>,
     /// The prefixes that may be dialled, for customers and agents alike. International ones have a plus.
     pub prefixes: Vec<String>,
+    /// The international prefixes that are never dialled.
+    pub barred_prefixes: Vec<String>,
     /// The extension at which the PBX plays music. May be empty.
     pub music: String,
     /// The form in which the PBX wants numbers.
@@ -67,6 +74,8 @@ pub struct Settings {
     pub calls_per_second: Option<u32>,
     /// The most calls at once, including callers who wait. If absent, as many as a line can carry.
     pub concurrent_calls: Option<u32>,
+    /// The most numbers that one agent dials in a day.
+    pub calls_per_agent: u32,
     #[serde(flatten)]
     pub(super) second: SecondTrunk,
 }
@@ -88,12 +97,15 @@ impl Default for Settings {
             port: None,
             other_peers: Vec::new(),
             number: String::new(),
+            numbers: Vec::new(),
             prefixes: Vec::new(),
+            barred_prefixes: Vec::new(),
             music: String::new(),
             dial_format: DialFormat::Plus,
             ring_s: RING_S_DEFAULT,
             calls_per_second: None,
             concurrent_calls: None,
+            calls_per_agent: CALLS_PER_AGENT_DEFAULT,
             second: SecondTrunk::default(),
         }
     }
@@ -150,7 +162,8 @@ impl Settings {
     /// Whether a number leads back to the touchpoint, or to its music. No person is there.
     #[must_use]
     pub fn is_own(&self, number: &str) -> bool {
-        [&self.number, &self.user, &self.music].into_iter().any(|own| own == number)
+        self.has_number(number)
+            || [&self.user, &self.music].into_iter().any(|own| own == number)
             || self.second_trunk().is_some_and(|second| second.user == number)
     }
 
@@ -173,7 +186,13 @@ impl Settings {
                 "national dialling needs the touchpoint's own number, with its country code"
             )));
         }
-        Ok(Self { number, prefixes: dialling::prefixes(&self.prefixes)?, ..self })
+        Ok(Self {
+            number,
+            numbers: numbers::checked(&self.numbers)?,
+            prefixes: dialling::prefixes(&self.prefixes)?,
+            barred_prefixes: dialling::barred_prefixes(&self.barred_prefixes)?,
+            ..self
+        })
     }
 
     /// Validates and normalises the account. A full SIP address, entered as the server or the user, also fills other
@@ -226,6 +245,12 @@ impl Settings {
                 "bad_call_limit",
                 "a limit of calls must be from 1 to {max}, or empty for the default",
                 max
+            )));
+        }
+        if !(1..=CALLS_PER_AGENT_MAX).contains(&self.calls_per_agent) {
+            return Err(Error::invalid(wording!(
+                "bad_agent_call_limit",
+                "the daily calls of one agent must be from 1 to 100,000"
             )));
         }
         Ok(())
@@ -290,7 +315,10 @@ pub(super) fn check_simulated(values: &Values) -> Result<Values> {
         is_enabled,
         carries_audio,
         number,
+        numbers,
         prefixes,
+        barred_prefixes,
+        calls_per_agent,
         ring_s,
         calls_per_second,
         concurrent_calls,
@@ -301,7 +329,10 @@ pub(super) fn check_simulated(values: &Values) -> Result<Values> {
             is_enabled,
             carries_audio,
             number,
+            numbers,
             prefixes,
+            barred_prefixes,
+            calls_per_agent,
             ring_s,
             calls_per_second,
             concurrent_calls,

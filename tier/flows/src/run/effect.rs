@@ -33,6 +33,10 @@ pub enum Effect {
     /// The call goes to agents, and becomes a callback. [`super::Input::Done`] follows; or `Taken`, if an agent is
     /// quicker; or `Failure`.
     Callback(Assign),
+    /// This number is rung for the caller. [`super::Input::Done`], `Busy`, `Timeout` or `Refused` follows.
+    Forward(String),
+    /// The conversation ends, and its caller stays with the number that has answered.
+    Forwarded,
     /// The conversation goes to the fallback queue.
     Fallback,
     /// The conversation ends, with this disposition.

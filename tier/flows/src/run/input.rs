@@ -27,10 +27,15 @@ pub enum Input {
     Response(Response),
     /// A bot's answer.
     Bot(Reply),
-    /// An action is done, a link sent, a callback booked, or a voicemail over. The id of a ticket or case, if there is one.
+    /// An action is done, a link sent, a callback booked, a voicemail over, or a forwarded call answered. The id of a
+    /// ticket or case, if there is one.
     Done(String),
     /// The reason why a request, an action, an assignment or a link has failed.
     Failure(String),
+    /// The number to which a call is forwarded is busy.
+    Busy,
+    /// The reason why the line or its carrier does not forward a call.
+    Refused(String),
     /// Agents have taken over the conversation permanently.
     Taken,
     /// The customer has left, or the conversation has ended otherwise.

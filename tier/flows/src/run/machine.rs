@@ -28,6 +28,8 @@ pub(crate) enum Transition {
     /// The run waits, or has ended.
     Stay,
     Exit(String),
+    /// It takes an exit, and its path keeps the cause.
+    ExitWithCause(String, String),
     /// It enters the step at its place.
     Enter,
     /// Its sub-flow has ended.
@@ -81,8 +83,12 @@ fn fits(awaited: Awaited, input: &Input) -> bool {
         Input::Response(_) => awaited == Awaited::Response,
         Input::Bot(_) => awaited == Awaited::Bot,
         Input::Done(_) => {
-            matches!(awaited, Awaited::Action | Awaited::Link | Awaited::Callback | Awaited::Voicemail)
+            matches!(
+                awaited,
+                Awaited::Action | Awaited::Link | Awaited::Callback | Awaited::Voicemail | Awaited::Forward
+            )
         }
+        Input::Busy | Input::Refused(_) => awaited == Awaited::Forward,
         Input::Taken => is_routed,
         Input::Failure(_) => !matches!(awaited, Awaited::Customer | Awaited::Pause | Awaited::Time),
     }
@@ -188,7 +194,8 @@ impl<'a> Machine<'a> {
                     Some(cause) => return self.fall_back(cause),
                     None => self.step().and_then(|step| step.kind.behaviour().enter(self)),
                 },
-                Ok(Transition::Exit(exit)) => match self.leave(&exit, String::new()) {
+                Ok(Transition::Exit(exit)) => Ok(Transition::ExitWithCause(exit, String::new())),
+                Ok(Transition::ExitWithCause(exit, cause)) => match self.leave(&exit, cause) {
                     true => Ok(Transition::Enter),
                     false => return self.finish_in_fallback(),
                 },

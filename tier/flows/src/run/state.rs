@@ -51,6 +51,8 @@ pub enum Ending {
     Callback,
     /// Its caller has left a message.
     Voicemail,
+    /// Its caller was connected to an outside number.
+    Forwarded,
     /// The fallback queue took it.
     Fallback,
     /// Its customer left.
@@ -59,12 +61,13 @@ pub enum Ending {
 
 impl Ending {
     /// All of them.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Assigned,
         Self::Closed,
         Self::LinkSent,
         Self::Callback,
         Self::Voicemail,
+        Self::Forwarded,
         Self::Fallback,
         Self::Left,
     ];
@@ -78,6 +81,7 @@ impl Ending {
             Self::LinkSent => "link_sent",
             Self::Callback => "callback",
             Self::Voicemail => "voicemail",
+            Self::Forwarded => "forwarded",
             Self::Fallback => "fallback",
             Self::Left => "left",
         }
@@ -90,7 +94,7 @@ impl Ending {
 pub struct Outcome {
     /// Its kind.
     pub ending: Ending,
-    /// The queues with the agent or the skills; the touchpoint of a link; or the disposition.
+    /// The queues with the agent or the skills; the touchpoint of a link; the number of a forwarded call; or the disposition.
     pub destination: String,
 }
 
@@ -125,6 +129,8 @@ pub enum Awaited {
     Keys,
     /// The end of a caller's message.
     Voicemail,
+    /// The answer of the number to which the call is forwarded.
+    Forward,
 }
 
 /// The progress within a step.
@@ -139,6 +145,7 @@ pub(crate) enum Phase {
     Queued,
     Sending,
     Booking,
+    Forwarding,
     Speaking { exchange: Exchange, tries: u32 },
     Ended(Outcome),
 }
@@ -268,6 +275,7 @@ impl Run {
             Phase::Queued => Awaited::Agent,
             Phase::Sending => Awaited::Link,
             Phase::Booking => Awaited::Callback,
+            Phase::Forwarding => Awaited::Forward,
             Phase::Speaking { exchange, .. } => match exchange.listens_for {
                 ListensFor::Nothing => Awaited::Playback,
                 ListensFor::Keys(_) => Awaited::Keys,

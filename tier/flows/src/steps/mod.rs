@@ -10,6 +10,7 @@ pub mod callback;
 pub mod card;
 pub mod close;
 pub mod condition;
+pub mod forward;
 pub mod hours;
 pub mod look_up;
 pub mod message;
@@ -114,4 +115,5 @@ step_kinds! {
     Close(close::Close),
     SendTemplate(send_template::SendTemplate),
     Voicemail(voicemail::Voicemail),
+    Forward(forward::Forward),
 }

@@ -148,3 +148,30 @@ fn a_link_is_checked_against_the_touchpoints() {
         assert_eq!(faults, Vec::from_iter(expected), "{step}");
     }
 }
+
+#[test]
+fn a_forwarded_call_takes_the_exit_of_its_result() {
+    let exits = json!({ "busy": "end", "no_answer": "end", "refused": "end", "error": "end" });
+    let forward = json!({ "name": "out", "kind": "forward", "number": "+34 600 999 888", "exits": exits });
+    let program = program(&json!([forward, { "name": "end", "kind": "close" }]));
+    for (has_audio, input, expected) in [
+        (true, Some(Input::Done(String::new())), "out> | forwarded +34600999888"),
+        (true, Some(Input::Busy), "out>busy | end> | closed "),
+        (true, Some(Input::Timeout), "out>no_answer | end> | closed "),
+        (true, Some(Input::Refused(": barred".to_owned())), "out>refused: barred | end> | closed "),
+        (false, None, "out>errorthis step needs a call on a line that carries audio | end> | closed "),
+    ] {
+        let facts = Facts { has_audio, ..call(ROSA) };
+        let case = Case { facts, inputs: input.into_iter().collect(), ..Case::default() };
+        assert_eq!(story(&test_cases::run(&program, &case)), expected);
+    }
+}
+
+#[test]
+fn no_caller_chooses_the_number_to_which_a_call_is_forwarded() {
+    for number in ["", "{data.menu}", "+34{vars.code}", "sip:a@example.com"] {
+        let steps = json!([{ "name": "out", "kind": "forward", "number": number }]);
+        let problems = check::problems(&Program::new(flow(&steps), [].into(), crate::ADDRESSES), &|_| 1);
+        assert!(problems.iter().any(|problem| problem.fault == Fault::BadPhone), "{number}");
+    }
+}

@@ -47,6 +47,14 @@ pub struct Details {
     #[serde(skip_serializing_if = "String::is_empty")]
     #[ts(skip)]
     pub network: String,
+    /// The line's number that an agent's call shows. Empty stands for its main number.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(skip)]
+    pub caller_id: String,
+    /// Whether an agent calls an emergency number.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[ts(skip)]
+    pub is_emergency: bool,
     /// The ISO code of the visitor's country; optional.
     pub country: String,
     /// The language of the visitor's widget.

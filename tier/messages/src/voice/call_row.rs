@@ -56,6 +56,8 @@ words! {
         TextSent = "text_sent",
         /// The caller has left a message.
         Voicemail = "voicemail",
+        /// A flow has connected the caller to an outside number.
+        Forwarded = "forwarded",
         /// Its instance or its conversation was lost.
         Interrupted = "interrupted",
     }
@@ -154,6 +156,7 @@ impl Outcome {
                 | Self::Closed
                 | Self::TextSent
                 | Self::Voicemail
+                | Self::Forwarded
         )
     }
 }

@@ -5,21 +5,20 @@ use crate::customers::address::phone;
 use crate::delivery::auto_reply_limits::{self, Limit};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Result, Store};
-use channels::voice::Settings;
-use rlibphonenumber::PhoneNumberType::PremiumRate;
+use channels::voice::{ChosenBy, Dialable, Settings};
 
 pub(crate) const CALLBACKS_OF_NUMBER: Limit = Limit { of: "callbacks ", hour_max: 3, day_max: 6 };
 
 /// A forged number must not make us dial what is costly, or what leads back to us.
 #[must_use]
-pub fn is_allowed(settings: &Settings, number: &str) -> bool {
-    let is_plain = phone::read(number, None).is_some_and(|number| number.get_type() != PremiumRate);
-    is_plain && !settings.is_own(number) && settings.prefixes.iter().any(|prefix| number.starts_with(prefix))
+pub fn permit(settings: &Settings, number: &str) -> Option<Dialable> {
+    phone::read(number, None).and_then(|_| settings.permit(number, ChosenBy::Caller).ok())
 }
 
 /// Counts the callback that a waiting caller asks for, unless a guard refuses it.
 pub async fn admit_from_queue(store: &Store, line: &TouchpointConfig, number: &str) -> Result<bool> {
-    if !is_allowed(&line.settings.own()?, number) || !is_within_daily_limits(store, line, number).await? {
+    let Some(dialable) = permit(&line.settings.own()?, number) else { return Ok(false) };
+    if !is_within_daily_limits(store, line, &dialable).await? {
         return Ok(false);
     }
     let tx = store.begin().await?;
@@ -29,7 +28,7 @@ pub async fn admit_from_queue(store: &Store, line: &TouchpointConfig, number: &s
 }
 
 /// The transaction is not committed, because the call is counted when the cluster reports its booking.
-async fn is_within_daily_limits(store: &Store, line: &TouchpointConfig, number: &str) -> Result<bool> {
+async fn is_within_daily_limits(store: &Store, line: &TouchpointConfig, number: &Dialable) -> Result<bool> {
     let mut trial = store.begin().await?;
     daily_limits::admit_call(&mut trial, line, number).await
 }

@@ -7,6 +7,8 @@ pub(crate) mod call_row;
 pub mod callback_guards;
 pub mod calls;
 pub mod conferences;
+pub mod emergency_notice;
+pub(crate) mod forwarding;
 pub mod prompts;
 pub mod recordings;
 pub mod sip_traces;

@@ -2,6 +2,7 @@
 
 use crate::harness::{NOW, Shop, draft, shops, touchpoint_config};
 use channels::Channel;
+use channels::voice::{ChosenBy, Dialable, Settings};
 use futures::future::try_join_all;
 use messages::accounts::daily_limits::{self, Kind, Limit};
 use messages::automations::connections;
@@ -29,7 +30,14 @@ async fn save_line(shop: &Shop, is_enabled: bool) -> TouchpointConfig {
         ..touchpoint_config(LINE, Channel::Voice)
     };
     change.settings.own.insert("is_enabled".into(), is_enabled.into());
+    change.settings.own.insert("prefixes".into(), vec!["+346"].into());
     change!(shop, touchpoint_configs::save(&shop.domain, change)).unwrap()
+}
+
+fn dialable(number: &str) -> Dialable {
+    let mut settings = Settings::default();
+    settings.prefixes.push("+346".into());
+    settings.permit(number, ChosenBy::Agent).unwrap()
 }
 
 fn incoming(key: &str, number: &str) -> Incoming {
@@ -202,7 +210,8 @@ async fn a_double_click_makes_one_call_and_its_segment_has_the_outcome() {
         let former = conversation::get(&shop.store, &chat.conversation).await.unwrap();
         let to = |number: &str| Outgoing {
             contact: chat.contact.clone(),
-            number: number.into(),
+            number: dialable(number),
+            caller_id: String::new(),
             desk: ("ana".into(), 1),
             continues: Some(former.clone()),
         };
@@ -274,7 +283,8 @@ async fn outgoing_minutes_count_at_the_end_of_a_call_and_stop_the_next() {
         let inbound = waiting(&shop, &line, "a").await;
         let by = |agent: &str| Outgoing {
             contact: inbound.contact.clone(),
-            number: NUMBER.into(),
+            number: dialable(NUMBER),
+            caller_id: String::new(),
             desk: (agent.into(), 1),
             continues: None,
         };

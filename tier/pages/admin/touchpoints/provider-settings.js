@@ -123,13 +123,20 @@ function chatFields(config, queues) {
   };
 }
 
+/** The server's description of a line's numbers cannot list the queues. @param {Field} rows @param {Choice[]} queues @returns {Field} */
+const withQueues = (rows, queues) => ({
+  ...rows,
+  fields: rows.fields?.map((one) => (one.name === "queue" ? { ...one, ...optional(queues) } : one)),
+});
+
 /** @param {Api.Connector} connector @param {Api.TouchpointView | undefined} config @param {Choice[]} queues */
 function settingsFields(connector, config, queues) {
   const preceding = connector.transport === "widget" ? chatFields(config, queues) : {};
   /** @param {Api.SettingField} setting */
   function withHeading(setting) {
     const heading = HEADINGS[connector.name]?.[setting.name];
-    const own = [...(preceding[setting.name] ?? []), toField(setting, config?.has_credentials)];
+    const plain = toField(setting, config?.has_credentials);
+    const own = [...(preceding[setting.name] ?? []), setting.name === "numbers" ? withQueues(plain, queues) : plain];
     return heading ? [formHeading(heading), ...own] : own;
   }
   const usual = connector.form.filter((one) => !one.advanced).flatMap(withHeading);

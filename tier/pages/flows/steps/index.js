@@ -6,6 +6,7 @@ import { botStep } from "./bot.js";
 import { callbackStep } from "./callback.js";
 import { closeStep } from "./close.js";
 import { conditionStep } from "./condition.js";
+import { forwardStep } from "./forward.js";
 import { hoursStep } from "./hours.js";
 import { lookUpStep } from "./look-up.js";
 import { messageStep } from "./message.js";
@@ -37,6 +38,7 @@ export const STEPS = {
   send_link: sendLinkStep,
   callback: callbackStep,
   voicemail: voicemailStep,
+  forward: forwardStep,
   close: closeStep,
   action: actionStep,
 };

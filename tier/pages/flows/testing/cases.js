@@ -28,6 +28,7 @@ function editCase({ draft }, one, replaced) {
     "link_sent",
     "callback",
     "voicemail",
+    "forwarded",
     "fallback",
     "left",
   ]);

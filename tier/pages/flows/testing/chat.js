@@ -136,6 +136,13 @@ export function chatPanel(editor) {
     if (outcome?.ending === "link_sent" || outcome?.ending === "callback") return [fail];
     if (awaited === "keys") return [button(t("press_nothing"), () => give("timeout"), { look: "quiet" })];
     if (awaited === "agent") return [button(t("agent_takes"), () => give("taken")), runOut];
+    if (awaited === "forward")
+      return [
+        button(t("let_succeed"), () => give({ done: "" })),
+        button(t("let_be_busy"), () => give("busy")),
+        button(t("let_refuse"), () => give({ refused: t("simulated_failure") })),
+        runOut,
+      ];
     if (awaited === "action") {
       const last = lines.findLast((line) => "action" in line);
       const done = last && hasId(last.action) ? SAMPLE_ID : "";

@@ -396,12 +396,24 @@ export const staff = {
   "sip.without_password": "Save without a password",
   "sip.number": "Your number",
   "sip.number_hint": "Shown to the customers that you call, such as +34 900 123 456.",
+  "sip.numbers": "Further numbers",
+  "sip.numbers_hint":
+    "The other numbers that your carrier sends to this line. Agents see the name of the one that was called. A queue’s outgoing calls and callbacks show its number.",
+  "sip.numbers_number": "Number",
+  "sip.numbers_name": "Name for agents",
+  "sip.numbers_queue": "Caller ID of the queue",
   "sip.music": "Hold music extension",
   "sip.music_hint":
     "Optional, and not used if the audio passes through Centralita. With neither, callers hear ringing in the queue and nothing on hold.",
   "sip.prefixes": "Allowed prefixes",
   "sip.prefixes_hint":
-    "Only numbers with these prefixes can be dialled, so include your agents’ extensions. For example, +346 allows Spanish mobiles, and 2 allows 201 and 202. A whole country, such as +34, includes its premium numbers. Leave empty to allow only short extensions.",
+    "Only numbers with these prefixes can be dialled, so include your agents’ extensions. For example, +346 allows Spanish mobiles, and 2 allows 201 and 202. Premium-rate ranges, the Caribbean and emergency numbers need entries of their own, such as +34803, +1876 or 112. Leave empty to allow only short extensions.",
+  "sip.barred_prefixes": "Barred prefixes",
+  "sip.barred_prefixes_hint":
+    "Numbers that start like this are never dialled, even if they are allowed above. Include the country code, as in +34 70.",
+  "sip.calls_per_agent": "Daily calls of one agent",
+  "sip.calls_per_agent_hint":
+    "How many numbers one agent may dial in a day, including consultations and transfers. It limits what a stolen password can cost.",
   "sip.enabled": "Make and take calls",
   "sip.enabled_hint":
     "No port is opened until you turn this on. If the workspace has no “Time to connect”, it is set to 30 s, unless another service also handles calls there.",

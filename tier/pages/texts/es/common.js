@@ -20,6 +20,8 @@ export const staff = {
   screen_not_loaded: "No se ha podido cargar esta pantalla. Comprueba tu conexión y vuelve a intentarlo.",
   command_menu: "Buscar una acción, una pantalla o un caso",
   command_go_to: "Ir a",
+  dial_pad: "Llamar a un número",
+  call_this_number: "Llamar al {number}",
   command_case: "Caso #{number}",
   command_gone: "Esa acción ya no está en la pantalla.",
   add: "Añadir",
@@ -401,6 +403,7 @@ export const staff = {
   "call.failed": "Fallida",
   "call.agent_unreached": "Agente no localizado",
   "call.refused": "Rechazada",
+  "call.forwarded": "Desviada",
   "call.voicemail": "Mensaje de voz",
   "call.text_sent": "Enlace enviado por SMS",
   "call.cancelled": "Cancelada",
@@ -420,6 +423,8 @@ export const staff = {
   "event.call_forwarded": "La llamada se transfirió a {name}",
   "event.forwarded_call_ended": "Terminó la llamada del cliente con {name}",
   "event.call_booked": "Se programó una devolución de llamada",
+  "event.forward_refused":
+    "La llamada no se desvió: la línea no puede marcar el {name} o ha alcanzado un límite diario",
   "event.callback_limit": "No se programó la devolución: se alcanzó un límite diario de llamadas salientes",
   "event.call_tried": "La devolución de llamada no llegó al cliente: {text}",
   "event.call_refused": "La centralita no cursó una llamada: {text}",
@@ -456,6 +461,7 @@ export const staff = {
   "daily-limits": "Límites diarios",
   restore_notice: "Se restauró la base de datos, así que pueden haberse perdido cambios recientes.",
   restore_notice_link: "Qué hacer",
+  emergency_notice: "{name} marcó un número de emergencia ({time}). Averigua si necesita ayuda y dónde está.",
   daily_limit_notice: "Se ha alcanzado un límite diario.",
   touchpoints_failing: {
     one: "{count} punto de contacto está fallando.",

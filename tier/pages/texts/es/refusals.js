@@ -219,6 +219,17 @@ export const refusals = {
   call_unanswered: "El cliente aún no ha contestado. Espera o cuelga.",
   exchange_away: "No hay conexión con la centralita telefónica. Vuelve a intentarlo o avisa a un administrador.",
   forbidden_number: "Esta línea no puede marcar el {number}. Pide a un administrador que permita su prefijo.",
+  barred_number:
+    "Esta línea no puede marcar el {number}, porque un administrador ha bloqueado su prefijo. Usa otro número.",
+  premium_number:
+    "Esta línea no puede marcar el {number}, que es de tarificación adicional. Pide a un administrador que permita su rango.",
+  other_country_number:
+    "Esta línea no puede marcar el {number}, cuyo país solo comparte el prefijo con uno permitido. Pide a un administrador que permita su código de área.",
+  emergency_number:
+    "Esta línea no puede marcar el número de emergencia {number}. En una emergencia, usa otro teléfono.",
+  emergency_failed: "No se pudo hacer la llamada de emergencia. Usa otro teléfono ahora.",
+  agent_call_limit:
+    "Has alcanzado el límite diario de llamadas por agente de esta línea, que es {max}. Pide a un administrador que lo aumente.",
   forbidden_phone:
     "Esta línea no puede marcar tu teléfono, {typed}. Cámbialo o pide a un administrador que permita su prefijo.",
   no_line: "Esta línea telefónica está desactivada o no es tuya. Pregunta a un administrador.",
@@ -378,6 +389,11 @@ export const refusals = {
 
   no_exchange:
     "«{typed}» no es la dirección de una centralita. Debe tener el formato pbx.example.com o pbx.example.com:5060.",
+  minus_in_prefix:
+    "«{typed}» no es un prefijo. Para excluir un rango, añádelo a los prefijos bloqueados, sin el signo menos.",
+  no_barred_prefix: "El prefijo bloqueado «{typed}» necesita el código del país. Debe tener el formato +34 803.",
+  bad_agent_call_limit: "Las llamadas diarias de un agente deben estar entre 1 y 100.000.",
+  queue_has_number: "La cola del {number} ya tiene un número. Una cola solo puede mostrar uno.",
   no_dial_prefix: "«{typed}» no es el comienzo de un número ni de una extensión. Debe tener el formato +34, +34 6 o 2.",
   bad_call_limit: "Un límite de llamadas debe estar entre 1 y {max}, o vacío para usar el predeterminado.",
   no_sip_trace:
@@ -573,6 +589,7 @@ export const nouns = {
   "phone number ID": "ID del número de teléfono",
   phrase: "Frase",
   phrases: "Frases",
+  numbers: "Números",
   prefixes: "Prefijos",
   question: "Pregunta",
   queue: "Cola",

@@ -405,12 +405,24 @@ export const staff = {
   "sip.without_password": "Guardar sin contraseña",
   "sip.number": "Tu número",
   "sip.number_hint": "Lo ven los clientes a los que llamas. Por ejemplo, +34 900 123 456.",
+  "sip.numbers": "Otros números",
+  "sip.numbers_hint":
+    "Los demás números que tu operador envía a esta línea. Los agentes ven el nombre del número al que se llamó. Las llamadas salientes y las devoluciones de una cola muestran su número.",
+  "sip.numbers_number": "Número",
+  "sip.numbers_name": "Nombre para los agentes",
+  "sip.numbers_queue": "Número que muestra la cola",
   "sip.music": "Extensión de música en espera",
   "sip.music_hint":
     "Es opcional, y no se usa si el audio pasa por Centralita. Sin ninguna de las dos cosas, quien espera oye el tono de llamada, y quien está retenido, silencio.",
   "sip.prefixes": "Prefijos permitidos",
   "sip.prefixes_hint":
-    "No se marca nada más, así que incluye también las extensiones de tus agentes: +346 para móviles de España, y 2 para 201 o 202. Un país entero, como +34, incluye sus números de tarificación adicional. Si está vacío, solo se permiten extensiones cortas.",
+    "No se marca nada más, así que incluye también las extensiones de tus agentes: +346 para móviles de España, y 2 para 201 o 202. Los números de tarificación adicional, el Caribe y los números de emergencia necesitan su propia entrada, como +34803, +1876 o 112. Si está vacío, solo se permiten extensiones cortas.",
+  "sip.barred_prefixes": "Prefijos bloqueados",
+  "sip.barred_prefixes_hint":
+    "Los números que empiezan así no se marcan nunca, aunque estén permitidos arriba. Incluye el prefijo del país, como en +34 70.",
+  "sip.calls_per_agent": "Llamadas diarias de un agente",
+  "sip.calls_per_agent_hint":
+    "Cuántos números puede marcar un agente en un día, incluidas las consultas y las transferencias. Limita lo que puede costar una contraseña robada.",
   "sip.enabled": "Hacer y recibir llamadas",
   "sip.enabled_hint":
     "No se abre ningún puerto hasta que lo actives. Si el espacio de trabajo no tiene «Tiempo para conectar», se fija en 30 s, salvo que otro servicio también gestione llamadas en él.",

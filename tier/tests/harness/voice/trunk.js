@@ -52,6 +52,7 @@ export async function sipTrunk({
   refuse = () => {},
   codecsOf = () => [CODEC.alaw],
   audioPort = 4000,
+  optionsStatus = "403 Forbidden",
 } = {}) {
   const socket = await udpSocket();
   defer(() => socket.close());
@@ -62,7 +63,7 @@ export async function sipTrunk({
   const trunk = {
     address,
     refuse,
-    /** The calls that it was asked to make: `{id, number, at, status, codec}`. */
+    /** The calls that it was asked to make: `{id, number, from, at, status, codec}`. */
     dialled: [],
     /** The final status that each caller got, by number. */
     callers: new Map(),
@@ -70,9 +71,9 @@ export async function sipTrunk({
     /** The Call-ID of each BYE. */
     hungUp: new Set(),
     /** A customer calls the line at this port. */
-    call(port, number, headers = []) {
+    call(port, number, headers = [], dialled = "line") {
       const parties = [`From: <sip:${number}@trunk>;tag=1`, "To: <sip:line@trunk>", `Contact: <sip:trunk@${address}>`];
-      const start = ["INVITE sip:line@127.0.0.1 SIP/2.0", via(), `Call-ID: ${randomUUID()}`, "CSeq: 1 INVITE"];
+      const start = [`INVITE sip:${dialled}@127.0.0.1 SIP/2.0`, via(), `Call-ID: ${randomUUID()}`, "CSeq: 1 INVITE"];
       socket.send(message([...start, ...parties, ...headers], sound(CODEC.alaw, audioPort)), port, "127.0.0.1");
     },
   };
@@ -102,7 +103,7 @@ export async function sipTrunk({
     if (header(request, "To").includes(";tag="))
       return answerOffer(request, trunk.dialled.find((call) => call.id === id) ?? { number });
     if (!isDigestOf(header(request, "Proxy-Authorization"), "INVITE", password)) return respond(request, CHALLENGE);
-    const call = { id, number, at: performance.now() };
+    const call = { id, number, from: header(request, "From").match(/sip:(.*?)@/)[1], at: performance.now() };
     const refusal = trunk.refuse(call);
     const response = refusal ? respond(request, refusal) : answerOffer(request, call);
     call.status = Number(response.split(" ")[1]);
@@ -125,7 +126,7 @@ export async function sipTrunk({
     if (method === "ACK") return void trunk.acks.push(text);
     if (method === "BYE") trunk.hungUp.add(header(text, "Call-ID"));
     // Many trunks do not serve OPTIONS, regardless of the password.
-    if (method !== "INVITE") return respond(text, [method === "OPTIONS" ? "403 Forbidden" : "200 OK"]);
+    if (method !== "INVITE") return respond(text, [method === "OPTIONS" ? optionsStatus : "200 OK"]);
     const key = header(text, "Via");
     if (!responses.has(key)) responses.set(key, answerInvite(text));
     return responses.get(key);

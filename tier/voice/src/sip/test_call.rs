@@ -19,7 +19,7 @@ pub async fn test_call(account: Account, to: Number, ring_time: Duration) -> Res
     let carries_audio = account.audio.is_some();
     let (dialer, mut events) =
         SipDialer::open(Account { listen, second: None, ..account }, Purpose::TestCall(server)).await?;
-    let ring = Ring { to, shown: Caller::default(), with: None };
+    let ring = Ring { to, shown: Caller::default(), from: None, with: None };
     let party = if carries_audio {
         // The trunk must see the codecs and the encryption of a real call.
         let address = (Ipv4Addr::UNSPECIFIED, DISCARD_PORT).into();

@@ -133,7 +133,7 @@ async fn no_typed_number_or_name_makes_a_header() {
         let case = format!("seed {SEED}: {to:?}, {shown:?}, {name:?}");
         let to = Number::new(&to).unwrap_or(ring("201").to);
         let shown = Caller { number: Number::new(&shown).ok(), name: Name::new(&name) };
-        let party = pbx.dialer.ring(Ring { to, shown, with: None }).await.unwrap();
+        let party = pbx.dialer.ring(Ring { to, shown, from: None, with: None }).await.unwrap();
         let invite = pbx.answer("INVITE", 486, "").await;
         assert_eq!(names(&invite), plain, "{case}");
         let count = |header: &str| {

@@ -21,7 +21,7 @@ pub fn number(text: &str) -> Number {
 }
 
 pub fn ring(to: &str) -> Ring {
-    Ring { to: number(to), shown: Caller::default(), with: None }
+    Ring { to: number(to), shown: Caller::default(), from: None, with: None }
 }
 
 pub fn account(server: SocketAddr) -> Account {

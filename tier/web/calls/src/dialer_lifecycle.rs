@@ -61,7 +61,10 @@ impl Setup {
     fn has_account_of(&self, other: &Self) -> bool {
         let account = |setup: &Self| {
             let mut settings = setup.settings.clone()?;
+            settings.numbers.clear();
             settings.prefixes.clear();
+            settings.barred_prefixes.clear();
+            settings.calls_per_agent = 0;
             settings.music.clear();
             settings.ring_s = 0;
             settings.calls_per_second = None;

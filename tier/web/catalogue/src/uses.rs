@@ -77,8 +77,18 @@ pub fn of_touchpoint<'a>(
         for Route { queue, field: _, value: _, priority: _, skill: _ } in routes {
             found.ids(Kind::Queue, Broken, [queue]);
         }
-        if let Some(Value::String(logo)) = own.get_mut("logo") {
-            found.ids(Kind::Picture, Refused, [logo]);
+        for (name, value) in own {
+            match (name.as_str(), value) {
+                ("logo", Value::String(logo)) => found.ids(Kind::Picture, Refused, [logo]),
+                ("numbers", Value::Array(numbers)) => {
+                    for number in numbers {
+                        if let Some(Value::String(queue)) = number.get_mut("queue") {
+                            found.ids(Kind::Queue, Broken, [queue]);
+                        }
+                    }
+                }
+                _ => {}
+            }
         }
     }
     found

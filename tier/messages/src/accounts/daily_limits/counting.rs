@@ -159,7 +159,7 @@ async fn spend_from(tx: &mut Tx, spending: Spending<'_>, network: &str) -> Resul
 struct PlannedUses(HashMap<String, i64>);
 
 /// Counts a use for one customer, unless the day's uses have reached `most`.
-async fn spend_for_customer(tx: &Tx, customer: &str, used: i64, most: i64) -> Result<bool> {
+pub(super) async fn spend_for_customer(tx: &Tx, customer: &str, used: i64, most: i64) -> Result<bool> {
     let day = today(tx);
     let note = |uses: &mut PlannedUses| {
         let planned = uses.0.entry(customer.to_owned()).or_default();

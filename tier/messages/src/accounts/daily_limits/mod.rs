@@ -11,8 +11,8 @@ pub(crate) use counting::start_counting;
 pub use counting::{Spending, expire, spend, spend_now, spend_now_from};
 pub use kind::{Kind, Limit};
 pub use settings::{Change, Entry, list, reached, reached_until, save};
-pub use uses::require_upload;
 pub(crate) use uses::{
-    admit_automatic, admit_call, admit_flow_messages, admit_mail, count_call_minutes, count_minutes,
-    require_agent_messages, require_call,
+    admit_automatic, admit_call, admit_flow_messages, admit_mail, count_call_minutes, require_agent_messages,
+    require_agents_call, require_call,
 };
+pub use uses::{admit_own_call, count_minutes, require_upload};

@@ -1,6 +1,6 @@
 //! How messages, calls, uploads and actions count. `admit_…` returns false at a limit, and `require_…` a refusal.
 
-use super::counting::{add_to_total, has_room};
+use super::counting::{add_to_total, has_room, spend_for_customer};
 use super::{Kind, Spending, spend, spend_now};
 use crate::automations::connections::Connection;
 use crate::conversations::threads::Thread;
@@ -9,6 +9,7 @@ use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::voice::call_record::{Call, Direction};
 use crate::{Error, Result, Store, Tx};
 use channels::email::smtp::sender;
+use channels::voice::{Dialable, Settings};
 use channels::{Channel, Connector, registry};
 use flows::rule::Context;
 
@@ -75,9 +76,18 @@ pub(crate) async fn require_agent_messages(
 }
 
 /// Counts an outgoing call or a callback, unless the day's calls or their minutes are used up.
-pub(crate) async fn admit_call(tx: &mut Tx, config: &TouchpointConfig, number: &str) -> Result<bool> {
+pub(crate) async fn admit_call(tx: &mut Tx, config: &TouchpointConfig, number: &Dialable) -> Result<bool> {
+    admit_call_to(tx, config, &[number.as_str()]).await
+}
+
+/// The same for a call to an agent's phone, or to the number of a Forward step. Neither is a customer's.
+pub async fn admit_own_call(tx: &mut Tx, config: &TouchpointConfig, _: &Dialable) -> Result<bool> {
+    admit_call_to(tx, config, &[]).await
+}
+
+async fn admit_call_to(tx: &mut Tx, config: &TouchpointConfig, customers: &[&str]) -> Result<bool> {
     Ok(has_room(tx, &config.touchpoint, Kind::CallMinutes).await?
-        && spend(tx, Spending::at(config, Kind::Calls, &[number], 1)).await?)
+        && spend(tx, Spending::at(config, Kind::Calls, customers, 1)).await?)
 }
 
 /// Counts the minutes of an outgoing call or a callback that has ended.
@@ -90,7 +100,7 @@ pub(crate) async fn count_call_minutes(tx: &mut Tx, call: &Call) -> Result {
 }
 
 /// Counts the time for which a dialled number was connected. As on a bill, a minute that has started counts.
-pub(crate) async fn count_minutes(tx: &mut Tx, touchpoint: &str, connected_ms: i64) -> Result {
+pub async fn count_minutes(tx: &mut Tx, touchpoint: &str, connected_ms: i64) -> Result {
     if let Some(config) = touchpoint_configs::get(tx, touchpoint).await? {
         let minutes = (connected_ms.max(1) as usize).div_ceil(MINUTE_MS);
         add_to_total(tx, Spending::at(&config, Kind::CallMinutes, &[], minutes));
@@ -98,8 +108,30 @@ pub(crate) async fn count_minutes(tx: &mut Tx, touchpoint: &str, connected_ms: i
     Ok(())
 }
 
-/// Counts an agent's call.
-pub(crate) async fn require_call(tx: &mut Tx, config: &TouchpointConfig, number: &str) -> Result {
+/// Counts a number that an agent has chosen, also towards that agent's own limit. An emergency call is not counted.
+pub(crate) async fn require_agents_call(
+    tx: &mut Tx,
+    config: &TouchpointConfig,
+    number: &Dialable,
+    agent: &str,
+) -> Result {
+    if number.is_emergency() {
+        return Ok(());
+    }
+    let max = config.settings.own::<Settings>()?.calls_per_agent;
+    let key = tx.fingerprint(&format!("daily calls {} {agent}", config.touchpoint));
+    if !spend_for_customer(tx, &key, 1, max.into()).await? {
+        return Err(Error::conflict(wording!(
+            "agent_call_limit",
+            "you have reached this line's daily limit of calls for one agent, which is {max}: ask an administrator to raise it",
+            max
+        )));
+    }
+    require_call(tx, config, number).await
+}
+
+/// Counts a call that somebody is waiting for.
+pub(crate) async fn require_call(tx: &mut Tx, config: &TouchpointConfig, number: &Dialable) -> Result {
     require(admit_call(tx, config, number).await?)
 }
 

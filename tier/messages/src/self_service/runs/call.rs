@@ -7,16 +7,16 @@ use crate::delivery::auto_reply_limits;
 use crate::delivery::outbox::{self, Task};
 use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::voice::call_record::{self, End, Outcome};
-use crate::voice::callback_guards::{CALLBACKS_OF_NUMBER, is_allowed};
+use crate::voice::callback_guards::{CALLBACKS_OF_NUMBER, permit};
 use crate::voice::sms_links::{self, Link};
-use channels::voice::Settings;
+use channels::voice::{Dialable, Settings};
 use flows::check::Kind;
 use flows::facts::Figures;
 use flows::format::{Assign, SendLink};
 use flows::run::{self, Awaited, Input};
 
 const FORBIDDEN: &str =
-    "the caller's number is outside the allowed prefixes, incomplete, premium-rate or our own";
+    "the caller's number is outside the allowed prefixes, barred, incomplete, premium-rate or our own";
 
 impl LockedRun<'_> {
     /// Sends the link and ends the call. Returns the run's next input.
@@ -28,8 +28,13 @@ impl LockedRun<'_> {
         let Some(target) = self.touchpoint_config(&send.leads_to).await? else {
             return Ok(gone(&send.leads_to));
         };
-        let link =
-            Link { sender: &sender, target: &target, page: &send.page, number: &number, text: &send.text };
+        let link = Link {
+            sender: &sender,
+            target: &target,
+            page: &send.page,
+            number: number.as_str(),
+            text: &send.text,
+        };
         if let Err(cause) = sms_links::send(self.tx, self.thread, self.conversation, link).await? {
             return Ok(Input::Failure(cause.to_owned()));
         }
@@ -86,7 +91,7 @@ impl LockedRun<'_> {
     /// Counts a callback, or gives the cause against it.
     async fn admit_callback(&mut self) -> Result<Option<&'static str>> {
         let Some((line, number)) = self.allowed_caller().await? else { return Ok(Some(FORBIDDEN)) };
-        if !auto_reply_limits::admit(self.tx, &line, &number, &CALLBACKS_OF_NUMBER).await? {
+        if !auto_reply_limits::admit(self.tx, &line, number.as_str(), &CALLBACKS_OF_NUMBER).await? {
             return Ok(Some("the hourly or daily limit of callbacks to this number is reached"));
         }
         let is_admitted = daily_limits::admit_call(self.tx, &line, &number).await?;
@@ -94,13 +99,13 @@ impl LockedRun<'_> {
     }
 
     /// The call's touchpoint with the caller's number, if that may be called or texted.
-    async fn allowed_caller(&self) -> Result<Option<(TouchpointConfig, String)>> {
+    async fn allowed_caller(&self) -> Result<Option<(TouchpointConfig, Dialable)>> {
         let Some(line) = touchpoint_configs::get(self.tx, &self.conversation.touchpoint).await? else {
             return Ok(None);
         };
         let settings: Settings = line.settings.own()?;
-        let number = self.run.facts.caller().filter(|number| is_allowed(&settings, number));
-        Ok(number.map(|number| (line, number.to_owned())))
+        let number = self.run.facts.caller().and_then(|number| permit(&settings, number));
+        Ok(number.map(|number| (line, number)))
     }
 
     async fn touchpoint_config(&self, name: &str) -> Result<Option<TouchpointConfig>> {

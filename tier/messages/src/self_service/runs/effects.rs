@@ -47,10 +47,12 @@ impl LockedRun<'_> {
                     outbox::push(self.tx, self.conversation, Task::Request(self.run.turn)).await?
                 }
                 Effect::Action(request) => self.queue(*request).await?,
-                // Each of these three is always the last effect of an input.
+                // Each of these four is always the last effect of an input.
                 Effect::Assign(assign) => return self.assign(assign).await,
                 Effect::Callback(assign) => return self.book(assign).await,
                 Effect::SendLink(send) => return self.send_link(&send).await.map(Some),
+                Effect::Forward(number) => return self.forward(&number).await,
+                Effect::Forwarded => self.end_as_forwarded().await?,
                 Effect::Fallback => {
                     let name = &self.compiled.program.main().fallback_queue;
                     let route = Route {

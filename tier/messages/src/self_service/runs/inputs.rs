@@ -244,6 +244,9 @@ pub async fn interrupt(tx: &mut Tx, id: &ConversationId, user: &str) -> Result {
     if let Some(mut locked) = LockedRun::of(tx, &mut thread, &mut conversation).await?
         && locked.apply(Input::Interrupted(format!("{user} has handed it to a person"))).await?
     {
+        if locked.conversation.is_call {
+            crate::voice::forwarding::cancel(locked.tx, locked.conversation).await?;
+        }
         return Ok(());
     }
     Err(Error::conflict(wording!("not_in_flow", "this conversation has left its flow already")))

@@ -4,6 +4,7 @@ mod active_counts;
 mod answers;
 mod call;
 mod effects;
+mod forwarding;
 mod inputs;
 mod locked_run;
 mod outgoing_messages;
@@ -15,6 +16,7 @@ mod variables;
 
 pub use active_counts::{ActiveRuns, count_active};
 pub(crate) use answers::{CustomerMessage, unless_offered};
+pub(crate) use forwarding::finish_forwarding;
 pub(crate) use inputs::{
     RunEvent, begin, chosen_route, has_asked_for_callback, note, receive_message, take_back,
 };

@@ -33,7 +33,7 @@ impl LockedRun<'_> {
         }
         // Reports tell only whether agents got the conversation.
         let ending = match ending {
-            Some(Ending::LinkSent) => Ending::Closed,
+            Some(Ending::LinkSent | Ending::Forwarded) => Ending::Closed,
             Some(Ending::Callback | Ending::Voicemail) => Ending::Assigned,
             Some(ending) => ending,
             None => return Ok(()),

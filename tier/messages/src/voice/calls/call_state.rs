@@ -1,5 +1,6 @@
 //! A call as its switchboard reads it.
 
+use super::start::DIALLED;
 use crate::conversations::conversation::{Conversation, Stage};
 use crate::customers::contacts::labels;
 use crate::thread_cache::access::{self as thread_cache, Key};
@@ -30,6 +31,10 @@ pub struct CallState {
     /// Whether the contact with the customer continues.
     pub is_open: bool,
     pub customer: Customer,
+    /// The number at our end: the one that the caller has dialled, or that an agent's call shows. It may be empty.
+    pub own_number: String,
+    /// Whether an agent calls an emergency number.
+    pub is_emergency: bool,
     /// The cluster's id; empty before its arrival there.
     pub routing: String,
     /// The domain that has it now.
@@ -56,6 +61,8 @@ pub async fn call_state(store: &Store, id: &ConversationId) -> Result<CallState>
     let Conversation { thread, stage, owner, routing, domain, queues, queue, .. } = conversation;
     Ok(CallState {
         is_open: !call.is_over(),
+        own_number: details.data.get(DIALLED).cloned().unwrap_or(details.caller_id),
+        is_emergency: details.is_emergency,
         customer: Customer { number: details.reply_to, name },
         call,
         thread,

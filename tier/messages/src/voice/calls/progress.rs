@@ -7,6 +7,7 @@ use crate::conversations::{agent_actions, conversation, lifecycle};
 use crate::self_service::runs;
 use crate::voice::call_record::{self, End, Outcome, State};
 use crate::{ConversationId, Error, Result, Tx};
+use flows::run::Input;
 
 /// A new state of a live call.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -87,6 +88,13 @@ pub async fn end(tx: &mut Tx, id: &ConversationId, end: End) -> Result {
     }
     if !call.is_over() {
         if runs::end_as_voicemail(tx, &mut thread, &mut conversation, end).await? {
+            return Ok(());
+        }
+        // A call in its flow is completed only by the answer of a number to which it is forwarded.
+        let answer = Input::Done(String::new());
+        if end.outcome == Outcome::Completed
+            && runs::finish_forwarding(tx, &mut thread, &mut conversation, answer).await?
+        {
             return Ok(());
         }
         call_record::conclude(tx, id, end).await?;

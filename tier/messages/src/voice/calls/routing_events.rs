@@ -10,6 +10,7 @@ use crate::staff::phones;
 use crate::touchpoints::touchpoint_configs;
 use crate::voice::call_record::{self, Call, Direction, End, Outcome, Side, State};
 use crate::{Result, Tx};
+use channels::voice::{ChosenBy, Settings};
 
 /// A decision of the cluster about a call.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -73,7 +74,11 @@ async fn admit_callback(
     let Some(line) = touchpoint_configs::get(tx, &conversation.touchpoint).await? else { return Ok(true) };
     let own_number = thread.details(tx)?.reply_to;
     let number = phones::number(number, "").unwrap_or(own_number);
-    daily_limits::admit_call(tx, &line, &number).await
+    match line.settings.own::<Settings>()?.permit(&number, ChosenBy::Setting) {
+        Ok(number) => daily_limits::admit_call(tx, &line, &number).await,
+        // It costs nothing: the guard refuses each attempt, and the conversation shows that.
+        Err(_) => Ok(true),
+    }
 }
 
 /// The cluster cannot turn a callback into a waiting call again, so the call ends, and its job cancels the callback.

@@ -1,6 +1,6 @@
 //! The start of a call, by a customer or by an agent.
 
-use crate::accounts::cluster_config;
+use crate::accounts::{cluster_config, daily_limits};
 use crate::base::limits::{self, FIELDS_MAX, Fields, NAME_MAX};
 use crate::base::signals::Topic;
 use crate::content::message::{self, Draft};
@@ -12,11 +12,13 @@ use crate::customers::blocks;
 use crate::customers::contacts::{self, Identity, trusted_identity};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::voice::call_record::{self, Call};
+use crate::voice::emergency_notice;
 use crate::{ContactId, ConversationId, Db, Error, Result, Tx, new_id};
 use channels::Channel;
+use channels::voice::{Dialable, Settings};
 
 /// The field of the data that has the number which the caller has dialled.
-const DIALLED: &str = "dialled";
+pub(super) const DIALLED: &str = "dialled";
 
 /// A call from the PBX. None of its data is verified.
 #[derive(Debug, Clone, Default)]
@@ -63,8 +65,11 @@ fn field_name(header: &str) -> String {
 fn address_of(number: &str, country: &str) -> Option<Address> {
     // Trunks send international numbers without their plus.
     let international = || phone::read(&format!("+{}", phone::dialled(number)?), None);
-    let read = phone::guess(number, phone::region(country));
-    let normal = read.or_else(|| international().filter(|number| number.is_valid()))?.to_string();
+    let read = phone::guess(number, phone::region(country)).map(|number| number.to_string());
+    // In Germany, 4915112345678 is no national number, because it lacks the 0 that all of those start with.
+    let national = read.clone().filter(|normal| phone::national_digits(normal) == phone::dialled(number));
+    let valid = || international().filter(|number| number.is_valid()).map(|number| number.to_string());
+    let normal = national.or_else(valid).or(read)?;
     Some(Address { kind: Kind::Phone, typed: normal.clone(), normal })
 }
 
@@ -80,8 +85,15 @@ pub async fn arrive(
     if let Some(thread) = threads::find(tx, &handle).await? {
         return conversation::get(tx, &thread.conversation).await;
     }
-    let address = address_of(&incoming.number, &trusted_identity::country(tx, config).await?);
-    let details = incoming.details(address.as_ref());
+    let country = trusted_identity::country(tx, config).await?;
+    let address = address_of(&incoming.number, &country);
+    let mut details = incoming.details(address.as_ref());
+    let settings: Settings = config.settings.own()?;
+    let dialled = address_of(&incoming.dialled, &country).map(|one| one.normal).unwrap_or_default();
+    if let Some(label) = settings.label_of(&dialled) {
+        label.clone_into(&mut details.subject);
+        details.data.insert(DIALLED.to_owned(), dialled);
+    }
     let is_known = match &address {
         Some(address) => contacts::holder(tx, &config.account, address).await?.is_some(),
         None => false,
@@ -105,12 +117,14 @@ pub async fn arrive(
 }
 
 /// The call that an agent asks for.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone)]
 pub struct Outgoing {
-    /// A root contact.
+    /// A root contact. Without one the contact is anonymous, and goes with its call.
     pub contact: ContactId,
     /// The number, in its normal form. The contact need not have it.
-    pub number: String,
+    pub number: Dialable,
+    /// The line's number that it shows. Empty stands for its main number.
+    pub caller_id: String,
     /// The agent, and its session's epoch.
     pub desk: (String, u64),
     /// The conversation from which the agent calls. It stays open.
@@ -150,12 +164,12 @@ pub async fn begin_outbound(
     config: &TouchpointConfig,
     outgoing: Outgoing,
 ) -> Result<StartedCall> {
-    let Outgoing { contact, number, desk, continues } = outgoing;
+    let Outgoing { mut contact, number, caller_id, desk, continues } = outgoing;
     tx.exclusively(&format!("calls {}", desk.0)).await?;
     if let Some(live) = live_of(tx, &desk.0).await? {
         let conversation = conversation::get(tx, &live.conversation).await?;
         let dialled = threads::get(tx, &conversation.thread).await?.details(tx)?.reply_to;
-        if live.begun_by == desk.0 && live.answered_at.is_none() && dialled == number {
+        if live.begun_by == desk.0 && live.answered_at.is_none() && dialled == number.as_str() {
             return Ok(StartedCall { conversation, is_new: false });
         }
         return Err(Error::conflict(wording!(
@@ -163,8 +177,16 @@ pub async fn begin_outbound(
             "you are on a call: hang up before you make another"
         )));
     }
-    crate::accounts::daily_limits::require_call(tx, config, &number).await?;
-    let mut details = Details { reply_to: number, ..Details::default() };
+    daily_limits::require_agents_call(tx, config, &number, &desk.0).await?;
+    let (reply_to, is_emergency) = (number.as_str().to_owned(), number.is_emergency());
+    let mut details = Details { reply_to, caller_id, is_emergency, ..Details::default() };
+    if is_emergency {
+        emergency_notice::raise(tx, config, &desk.0).await?;
+    }
+    if contact.is_empty() {
+        contact = contacts::resolve(tx, &config.account, &Identity::default()).await?;
+        details.form.insert("name".to_owned(), details.reply_to.clone());
+    }
     // A visitor stays listed under the name of the form.
     if let Some(former) = &continues {
         let mut form = former.details(tx, &threads::get(tx, &former.thread).await?)?.form;
@@ -185,6 +207,6 @@ pub async fn note_called(tx: &mut Tx, id: &ConversationId, call: &ConversationId
 }
 
 /// Counts an administrator's test call, or refuses it if a daily limit is reached.
-pub async fn count_test_call(tx: &mut Tx, config: &TouchpointConfig, number: &str) -> Result {
-    crate::accounts::daily_limits::require_call(tx, config, number).await
+pub async fn count_test_call(tx: &mut Tx, config: &TouchpointConfig, number: &Dialable) -> Result {
+    daily_limits::require_call(tx, config, number).await
 }

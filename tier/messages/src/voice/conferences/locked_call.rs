@@ -4,9 +4,11 @@ use crate::base::signals::Topic;
 use crate::content::message::{self, Draft, Kind};
 use crate::conversations::conversation::{self, Conversation};
 use crate::conversations::threads::Thread;
+use crate::self_service::runs;
 use crate::voice::call_guest::{self, Guest};
 use crate::voice::call_record::{self, Call};
 use crate::{ConversationId, Result, Store, Tx, Write};
+use flows::run::Input;
 
 /// A transaction that changes one call's guests. Dropping it discards the changes.
 pub struct LockedCall {
@@ -16,6 +18,8 @@ pub struct LockedCall {
     pub(super) call: Call,
     /// The guests that were live when the call was locked, and any that were added since.
     pub(super) guests: Vec<Guest>,
+    /// The result for a flow that forwards the call. The flow may change the call, so it gets this last.
+    pub(super) flow_input: Option<Input>,
 }
 
 impl LockedCall {
@@ -38,7 +42,7 @@ impl LockedCall {
         let call = call_record::get(&tx, id).await?;
         let mut guests = call_guest::list(&tx, id).await?;
         guests.retain(Guest::is_live);
-        Ok(Self { tx, thread, conversation, call, guests })
+        Ok(Self { tx, thread, conversation, call, guests, flow_input: None })
     }
 
     /// The call's conversation, which cannot change its owner while it is locked.
@@ -51,6 +55,9 @@ impl LockedCall {
     pub async fn commit(mut self) -> Result {
         self.call.guest_changes += 1;
         self.call.save(&mut self.tx, &self.conversation).await?;
+        if let Some(input) = self.flow_input.take() {
+            runs::finish_forwarding(&mut self.tx, &mut self.thread, &mut self.conversation, input).await?;
+        }
 
         let sql = "SELECT id FROM staff WHERE agent = $1 AND agent <> ''";
         let owner: Option<String> = self.tx.one(sql, args![self.conversation.owner]).await?;

@@ -5,6 +5,7 @@ use crate::Result;
 use crate::accounts::daily_limits;
 use crate::base::signals::Topic;
 use crate::voice::call_guest::{Guest, Outcome, Role};
+use crate::voice::forwarding;
 
 impl LockedCall {
     /// Records that a guest has answered.
@@ -64,6 +65,7 @@ impl LockedCall {
         {
             daily_limits::count_minutes(&mut self.tx, &self.call.touchpoint, now - answered_at).await?;
         }
+        self.flow_input = self.flow_input.take().or(forwarding::input_after(&guest));
         if let Some(event) = ending_event(&guest) {
             self.add_event(event, &guest).await?;
         }

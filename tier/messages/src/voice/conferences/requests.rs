@@ -6,7 +6,9 @@ use crate::accounts::daily_limits;
 use crate::conversations::agent_actions;
 use crate::touchpoints::touchpoint_configs;
 use crate::voice::call_guest::{Guest, Outcome, Role, heir};
+use crate::voice::emergency_notice;
 use crate::{Error, Result, Write, new_id};
+use channels::voice::Dialable;
 
 /// With the customer and the owner, a conference has six people.
 const INVITED_MAX: usize = 4;
@@ -59,13 +61,21 @@ impl LockedCall {
         Ok(())
     }
 
-    /// Adds a guest, whom the switchboard then rings. A consultation puts the customer on hold.
+    /// Consults a number, or transfers the call to it, within the daily limits.
+    pub async fn add_number(&mut self, number: &Dialable, takes_over: bool) -> Result {
+        let name = number.as_str().to_owned();
+        self.add(Guest { name, role: Role::Consulted, takes_over, ..Guest::default() }).await?;
+        let line = touchpoint_configs::get(&self.tx, &self.call.touchpoint).await?;
+        let (line, agent) = (line.ok_or(Error::Unknown("call"))?, &self.conversation.owner);
+        if number.is_emergency() {
+            emergency_notice::raise(&mut self.tx, &line, agent).await?;
+        }
+        daily_limits::require_agents_call(&mut self.tx, &line, number, agent).await
+    }
+
+    /// Adds a member of staff, whom the switchboard then rings. A consultation puts the customer on hold.
     pub async fn add(&mut self, mut guest: Guest) -> Result {
         self.check_guest(&guest).await?;
-        if let Some(number) = guest.outside_number() {
-            let line = touchpoint_configs::get(&self.tx, &self.call.touchpoint).await?;
-            daily_limits::require_call(&mut self.tx, &line.ok_or(Error::Unknown("call"))?, number).await?;
-        }
         let sql = "DELETE FROM call_guest WHERE conversation = $1 AND ended_at < $2";
         self.tx.run(sql, args![self.conversation.id, self.tx.now() - ENDED_KEPT_MS]).await?;
 

@@ -413,7 +413,7 @@ export const flows = {
   on_calls: "On calls",
   "on_call.skipped": "Calls skip this step, because a caller cannot receive messages.",
   "on_call.fails":
-    "Calls take the “Error” exit here. Questions and voicemail need a line that carries audio, and bots cannot take calls.",
+    "Calls take the “Error” exit here. Questions, voicemail and forwarding need a line that carries audio, and bots cannot take calls.",
   "on_call.hangs_up": "Calls are hung up here, and the text is not sent.",
   "fault.format": "The file uses format {format}, which this release does not support. Upgrade Centralita.",
   "fault.missing": "Fill in “{field}”.",

@@ -196,10 +196,11 @@ impl Engine {
 /// from `P-Preferred-Identity`. A call to an extension has neither.
 fn invite_of(account: &Account, ring: &Ring) -> Draft {
     let host = account.host();
-    let caller = ring.shown.number.as_ref().or(account.number.as_ref());
+    let own = ring.from.as_ref().or(account.number.as_ref());
+    let caller = ring.shown.number.as_ref().or(own);
     let name = ring.shown.name.clone().or_else(|| Name::new(caller?.as_str()));
     // Carriers take only the account's own number, and a caller's is not ours to assert.
-    let shown = if ring.to.is_outside() { account.number.as_ref() } else { caller };
+    let shown = if ring.to.is_outside() { own } else { caller };
     let shown = shown.map(&*account.written);
     let shown = shown.as_ref();
     let uri = |number: &Number| {

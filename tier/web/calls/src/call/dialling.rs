@@ -7,6 +7,8 @@ use crate::log::Entry;
 use crate::pbx;
 use crate::refusals::{Culprit, Refusal};
 use crate::shared::{PAUSE, with_timeout};
+use channels::voice::{ChosenBy, Dialable};
+use messages::voice::calls::Direction;
 use outside::Retry;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -39,7 +41,14 @@ impl Call {
         }
         let Some(number) = self.number_of(&role).await? else { return Ok(()) };
         let shared = Arc::clone(&self.shared);
-        let party = self.dial(&role, &number).await;
+        let party = match &role {
+            Role::Customer if self.known.call_state.call.direction == Direction::Outbound => {
+                self.dial_outsider(&number, ChosenBy::Agent).await
+            }
+            Role::Customer => self.dial_outsider(&number, ChosenBy::Setting).await,
+            Role::Music => self.dial(&role, &shared.touchpoint().settings.dialable_music()).await,
+            Role::Phone(_) => self.dial_staff(&role, &number).await?,
+        };
         if let Ok(party) = party {
             shared.parties.follow(party, &self.address);
             if role != Role::Music {
@@ -71,6 +80,10 @@ impl Call {
 
     fn check_turn(&mut self, role: &Role) -> std::result::Result<(), Cause> {
         let now = Instant::now();
+        if self.known.call_state.is_emergency {
+            self.slot.get_or_insert_with(|| self.shared.slots.token());
+            return Ok(());
+        }
         if !self.take_slot() {
             return Err(Cause::Delayed(now + PAUSE));
         }
@@ -101,11 +114,51 @@ impl Call {
         }
     }
 
-    pub(super) async fn dial(&self, role: &Role, number: &str) -> std::result::Result<Party, Cause> {
-        let to = Number::new(number).map_err(|_| Cause::NoNumber)?;
-        if *role != Role::Music && !pbx::may_dial(&self.shared.touchpoint().settings, number) {
-            return Err(Cause::Forbidden);
+    /// The guard is asked again here, since the settings may have changed since the number was chosen.
+    fn permit(&self, number: &str, chosen_by: ChosenBy) -> std::result::Result<Dialable, Cause> {
+        if number.is_empty() {
+            return Err(Cause::NoNumber);
         }
+        self.shared.touchpoint().settings.permit(number, chosen_by).or(Err(Cause::Forbidden))
+    }
+
+    /// Dials a customer, or a guest's number. Its call was counted when it was asked for.
+    pub(super) async fn dial_outsider(
+        &self,
+        number: &str,
+        chosen_by: ChosenBy,
+    ) -> std::result::Result<Party, Cause> {
+        self.dial(&Role::Customer, &self.permit(number, chosen_by)?).await
+    }
+
+    /// Dials the phone of a member of staff, within the daily limits. An error is the store's.
+    pub(super) async fn dial_staff(
+        &mut self,
+        role: &Role,
+        number: &str,
+    ) -> Result<std::result::Result<Party, Cause>> {
+        let number = match self.permit(number, ChosenBy::Setting) {
+            Ok(number) => number,
+            Err(cause) => return Ok(Err(cause)),
+        };
+        if !self.known.call_state.is_emergency && !self.outside_phones.admit(&self.shared, &number).await? {
+            return Ok(Err(Cause::Refused));
+        }
+        Ok(self.dial(role, &number).await.inspect(|party| self.outside_phones.note_dialled(&number, *party)))
+    }
+
+    /// The number of the call's queue, or else the one that its caller has dialled. An agent's call has its own.
+    fn caller_id(&self) -> Option<Number> {
+        let (settings, state) = (&self.shared.touchpoint().settings, &self.known.call_state);
+        let queue = self.known.routing.queue.as_slice();
+        let of_queue = settings.caller_id(queue).filter(|_| state.call.direction != Direction::Outbound);
+        let own = Some(state.own_number.as_str()).filter(|number| settings.has_number(number));
+        Number::new(of_queue.or(own)?).ok()
+    }
+
+    /// The only place where a call's phones are dialled.
+    async fn dial(&self, role: &Role, number: &Dialable) -> std::result::Result<Party, Cause> {
+        let to = Number::new(number.as_str()).map_err(|_| Cause::NoNumber)?;
         let customer = &self.known.call_state.customer;
         let shown = match role {
             Role::Phone(_) => {
@@ -113,11 +166,11 @@ impl Call {
             }
             Role::Customer | Role::Music => Caller::default(),
         };
-        self.shared
-            .dial_rate()
-            .take(self.place(role), self.calls_per_second(), Instant::now())
-            .map_err(Cause::Delayed)?;
-        let ring = Ring { to, shown, with: self.partner_of(role) };
+        if !self.known.call_state.is_emergency && !number.is_emergency() {
+            let (place, now) = (self.place(role), Instant::now());
+            self.shared.dial_rate().take(place, self.calls_per_second(), now).map_err(Cause::Delayed)?;
+        }
+        let ring = Ring { to, shown, from: self.caller_id(), with: self.partner_of(role) };
         self.ring_phone(role, ring).await.map_err(|refusal| match refusal {
             voice::Refusal::Forbidden => Cause::Forbidden,
             _ => Cause::Failed,
@@ -176,7 +229,9 @@ impl Call {
                 line.refusals += 1;
                 redial_pause.map_or(Cause::Refused, |pause| Cause::Delayed(now + *pause))
             }
-            Culprit::Line if fault.cause.retry() == Retry::Automatic => {
+            Culprit::Line
+                if fault.cause.retry() == Retry::Automatic && !self.known.call_state.is_emergency =>
+            {
                 self.shared.dial_rate().pause(pause, now);
                 Cause::Delayed(now + YIELD_TIME)
             }
@@ -184,7 +239,7 @@ impl Call {
                 self.shared.dial_rate().pause(pause.max(MISCONFIGURED_PAUSE), now);
                 Cause::Delayed(now)
             }
-            // An agent who makes a call learns at once that it cannot be made.
+            // An agent who makes a call learns at once that it cannot be made, above all in an emergency.
             Culprit::Line => Cause::LineUnavailable,
         }
     }

@@ -2,6 +2,7 @@
 
 mod dialling;
 mod finish;
+mod outside_phones;
 mod own_audio;
 mod steps;
 
@@ -14,6 +15,7 @@ use crate::Metrics;
 use messages::ConversationId;
 use messages::base::signals::{Subscription, Topic};
 use messages::voice::calls::Progress;
+use outside_phones::OutsidePhones;
 use own_audio::OwnAudio;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -50,6 +52,7 @@ pub(super) struct Call {
     shown_statuses: BTreeSet<Option<u16>>,
     /// The parties whose dialogs are in the store. `None` after a write whose outcome is unknown.
     saved_parties: Option<Vec<Party>>,
+    outside_phones: OutsidePhones,
     /// `None` if the audio flows between the phones.
     audio: Option<OwnAudio>,
 }
@@ -76,6 +79,7 @@ impl Call {
             is_agents_codec_refused: false,
             shown_statuses: BTreeSet::new(),
             saved_parties: Some(Vec::new()),
+            outside_phones: OutsidePhones::default(),
             audio: None,
         }
     }
@@ -112,10 +116,14 @@ impl Call {
         let shared = Arc::clone(&self.shared);
         let signals = shared.tier.store.subscribe(Topic::Thread(thread));
         let ending = shared.closing.run_until_cancelled(self.control(signals)).await;
-        match ending.flatten() {
-            None if self.has_successor() => self.hand_over().await,
-            ending => self.finish(ending).await,
-        }
+        let counting = std::mem::take(&mut self.outside_phones).count_minutes(&shared);
+        let closing = async {
+            match ending.flatten() {
+                None if self.has_successor() => self.hand_over().await,
+                ending => self.finish(ending).await,
+            }
+        };
+        tokio::join!(closing, counting);
     }
 
     /// `None` if a successor has taken the call.
@@ -183,6 +191,7 @@ impl Call {
         if let Some(audio) = &mut self.audio {
             audio.note(event);
         }
+        self.outside_phones.note(event);
         if let Event::Attempted(party, attempt) = event {
             self.note_attempt(*party, attempt, now);
         } else if self.party_states.note(event, now) {

@@ -5,6 +5,7 @@ use super::steps::{self, Observed, Step};
 use crate::Metrics;
 use crate::shared::{PAUSE, Shared, retry_for, with_timeout};
 use messages::ConversationId;
+use messages::conversations::conversation::Stage;
 use messages::voice::calls::{self, CallState, End, Side};
 use messages::voice::conferences::{self, Guest, LockedCall};
 use std::collections::BTreeSet;
@@ -94,7 +95,8 @@ impl Worker {
                 return Ok(step != Step::EndConversation);
             }
         }
-        if guests.is_empty() || !state.is_open {
+        // The cluster does not have a call that its flow forwards.
+        if guests.is_empty() || !state.is_open || state.stage == Stage::Flow {
             return Ok(false);
         }
         let routed = reservation.read().await?;
@@ -176,8 +178,10 @@ impl Worker {
     }
 
     async fn end_conversation(&self, reservation: &Reservation<'_>, owner: &str) -> Result {
-        // If this fails, the store's own job ends the contact.
-        let _ = reservation.0.send_command(owner, &AgentCommand::EndContact).await;
+        if !owner.is_empty() {
+            // If this fails, the store's own job ends the contact.
+            let _ = reservation.0.send_command(owner, &AgentCommand::EndContact).await;
+        }
         let mut tx = self.shared.tier.store.begin().await?;
         let end = End { outcome: calls::Outcome::Completed, by: Side::Agent, at: tx.now() };
         calls::end(&mut tx, &self.id, end).await?;

@@ -44,7 +44,7 @@ pub(super) async fn place(shared: &Shared, caller: &Caller) -> Result<Place> {
 /// Whether the caller's number may be called, and the workspace makes callbacks.
 pub(super) async fn may_offer_callback(shared: &Shared, caller: &Caller) -> Result<bool> {
     let Some(number) = &caller.callback_number else { return Ok(false) };
-    if !callback_guards::is_allowed(&shared.touchpoint().settings, number) {
+    if callback_guards::permit(&shared.touchpoint().settings, number).is_none() {
         return Ok(false);
     }
     let request = &GetDomainRequest { domain: caller.domain.clone() };

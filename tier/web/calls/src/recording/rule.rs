@@ -50,6 +50,11 @@ impl Reader {
     }
 
     pub(super) fn follow(&mut self, Situation { call_state, queue, .. }: &Situation) {
+        // No announcement may delay a call for help, and nothing is recorded without one.
+        if call_state.is_emergency {
+            self.rule = Some(Rule::NotRecorded);
+            return;
+        }
         // Only the store knows which of several queues has offered the call, but it may lag behind the cluster.
         let is_store_current = queue.is_some() && call_state.queues.first() == queue.as_ref();
         let route = Route {

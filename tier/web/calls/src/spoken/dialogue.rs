@@ -113,7 +113,7 @@ impl Dialogue {
                 }
                 State::Speaking(Box::new(Turn::load(&self.shared, turn, &exchange).await?))
             }
-            SpokenRun::Waiting(Awaited::Agent | Awaited::Time | Awaited::Action) => {
+            SpokenRun::Waiting(Awaited::Agent | Awaited::Time | Awaited::Action | Awaited::Forward) => {
                 keypad.clear();
                 State::Holding
             }

@@ -1,7 +1,7 @@
 //! The lines at which an agent can call, and the checks before a call.
 
 use channels::Transport;
-use channels::voice::{Carrier, Settings};
+use channels::voice::{Carrier, ChosenBy, Dialable, Forbidden, Settings};
 use messages::accounts::cluster_config;
 use messages::customers::address::Kind;
 use messages::customers::contacts::{self, trusted_identity};
@@ -61,7 +61,7 @@ pub(crate) async fn list(caller: &Caller, touchpoint_configs: &[TouchpointConfig
     let own = phones::of_user(caller.store(), &caller.user.id).await?.normal;
     let shown = |Line { touchpoint_config, settings }| CallLine {
         carries_audio: settings.carries_audio,
-        may_ring_own: pbx::may_dial(&settings, &own),
+        may_ring_own: settings.permit(&own, ChosenBy::Setting).is_ok(),
         is_simulated: touchpoint_config
             .connector()
             .is_ok_and(|one| matches!(one.transport, Transport::Calls(Carrier::Simulated))),
@@ -72,6 +72,10 @@ pub(crate) async fn list(caller: &Caller, touchpoint_configs: &[TouchpointConfig
 
 fn refusal(wording: Wording) -> Problem {
     Error::conflict(wording).into()
+}
+
+pub(crate) fn pbx_unreachable() -> Problem {
+    refusal(wording!("exchange_away", "the PBX cannot be reached: try again, or tell an administrator"))
 }
 
 impl Line {
@@ -96,29 +100,34 @@ impl Line {
                 "you have no phone yet: give your extension or number"
             )));
         }
-        if !pbx::may_dial(&self.settings, &normal) {
-            return Err(refusal(wording!(
+        match self.settings.permit(&normal, ChosenBy::Setting) {
+            Ok(_) => Ok(()),
+            Err(_) => Err(refusal(wording!(
                 "forbidden_phone",
                 "this line may not dial your phone, {typed}: change it, or ask an administrator to allow its prefix",
                 typed
-            )));
+            ))),
         }
-        Ok(())
     }
 
-    pub(crate) async fn check_pbx(&self, caller: &Caller) -> Result {
+    /// Whether the latest registration has failed, or the latest check of a trunk that has none.
+    pub(crate) async fn is_failing(&self, caller: &Caller) -> Result<bool> {
         let all = health::list(caller.store(), &self.touchpoint_config.domain).await?;
         let mut own = all.iter().filter(|health| health.touchpoint == self.touchpoint_config.touchpoint);
-        let stops_calls = |cause: &str| {
+        let is_failure = |cause: &str| {
             !cause.is_empty() && !outside::Cause::from_word(cause).is_some_and(pbx::has_working_trunk)
         };
-        if own.any(|health| health.direction == health::Direction::In && stops_calls(&health.cause)) {
-            return Err(refusal(wording!(
-                "exchange_away",
-                "the PBX cannot be reached: try again, or tell an administrator"
-            )));
-        }
-        Ok(())
+        Ok(own.any(|health| health.direction == health::Direction::In && is_failure(&health.cause)))
+    }
+
+    /// The number of the queue that the call is about, or else of the agent's queues. Empty stands for the main one.
+    pub(crate) async fn caller_id(&self, caller: &Caller, former: Option<&Summary>) -> Result<String> {
+        let queue = former.map(|former| &former.conversation.queue).filter(|queue| !queue.is_empty());
+        let number = match queue {
+            Some(queue) => self.settings.caller_id(std::slice::from_ref(queue)),
+            None => self.settings.caller_id(&caller.queues().await?),
+        };
+        Ok(number.unwrap_or_default().to_owned())
     }
 
     /// The typed number; or else that at which the previous conversation has its customer, or the contact's only one.
@@ -128,7 +137,7 @@ impl Line {
         typed: &str,
         root: &ContactId,
         former: Option<&Summary>,
-    ) -> Result<String> {
+    ) -> Result<Dialable> {
         let number = if typed.trim().is_empty() {
             let addresses = contacts::addresses(caller.store(), root).await?.into_iter();
             let own: Vec<String> =
@@ -143,14 +152,8 @@ impl Line {
         } else {
             phones::number(typed, &trusted_identity::country(caller.store(), &self.touchpoint_config).await?)?
         };
-        if !pbx::may_dial(&self.settings, &number) {
-            return Err(refusal(wording!(
-                "forbidden_number",
-                "this line may not dial {number}: ask an administrator to allow its prefix",
-                number
-            )));
-        }
-        Ok(number)
+        let refuse = |forbidden: Forbidden| refusal(forbidden.wording(&number));
+        self.settings.permit(&number, ChosenBy::Agent).map_err(refuse)
     }
 
     /// The cluster has the last say. Checking first gives a more detailed error, and leaves no refused conversation

@@ -13,6 +13,7 @@ use messages::organisation::rights::Right;
 use messages::staff::users::User;
 use messages::staff::{phones, signatures};
 use messages::touchpoints::health::{self, Health};
+use messages::voice::emergency_notice::{self, EmergencyNotice};
 use std::collections::BTreeMap;
 use web_base::api::answers;
 use web_base::{Caller, Result, http};
@@ -46,6 +47,8 @@ answers! {
         daily_limit_until: Option<i64>,
         /// For administrators: whether a restore awaits them.
         has_restore_notice: bool,
+        /// For supervisors and administrators: a recent call to an emergency number.
+        emergency_notice: Option<EmergencyNotice>,
         has_companies: bool,
         /// The swaps that wait for the user's answer. Absent without a desk or a published week.
         swap_offers: Option<i64>,
@@ -94,6 +97,11 @@ impl Personal {
             },
             has_restore_notice: caller.has(Right::ManageSettings)
                 && restore_notice::find(store, &caller.user.account).await?.is_some(),
+            emergency_notice: if caller.has(Right::ViewLive) || caller.has(Right::ManageSettings) {
+                emergency_notice::find(store, domain).await?
+            } else {
+                None
+            },
             has_companies: companies::exist(store, &caller.user.account).await?,
             swap_offers: if shared.common().has_published_week && !caller.agent().is_empty() {
                 Some(workforce::requests::swaps::count_offers(store, caller.agent()).await?)

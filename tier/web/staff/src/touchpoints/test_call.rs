@@ -2,7 +2,7 @@
 
 use super::settings;
 use channels::Transport;
-use channels::voice::{Carrier, Settings};
+use channels::voice::{Carrier, ChosenBy, Dialable, Forbidden, Settings};
 use messages::base::jobs::JobError;
 use messages::customers::contacts::trusted_identity;
 use messages::staff::phones::Phone;
@@ -47,11 +47,11 @@ pub(crate) async fn make(caller: &Caller, request: MakeTestCall) -> Result<TestC
     let touchpoint_config = settings::own(caller, &request.touchpoint).await?;
     let number = allowed_number(caller, &touchpoint_config, &request.number).await?;
     let mut tx = store.begin().await?;
-    calls::count_test_call(&mut tx, &touchpoint_config, number.as_str()).await?;
+    calls::count_test_call(&mut tx, &touchpoint_config, &number).await?;
     tx.commit().await?;
 
     let uses_second_trunk = request.uses_second_trunk.unwrap_or(false);
-    let (fault, attempt) = match dial(&caller.tier, &touchpoint_config, uses_second_trunk, number).await {
+    let (fault, attempt) = match dial(&caller.tier, &touchpoint_config, uses_second_trunk, &number).await {
         Ok(attempt) => (pbx::refusal(&attempt), attempt),
         Err(fault) => (Some(fault), Attempt::default()),
     };
@@ -70,20 +70,22 @@ async fn allowed_number(
     caller: &Caller,
     touchpoint_config: &TouchpointConfig,
     typed: &str,
-) -> Result<Number> {
+) -> Result<Dialable> {
     if !matches!(touchpoint_config.connector()?.transport, Transport::Calls(Carrier::Sip)) {
         return Err(Problem::invalid("only a SIP line can make a test call"));
     }
     let settings: Settings = touchpoint_config.settings.own()?;
     let number =
         Phone::read(typed, &trusted_identity::country(caller.store(), touchpoint_config).await?)?.normal;
-    let allowed = Number::new(&number).ok().filter(|_| pbx::may_dial(&settings, &number));
-    allowed.ok_or_else(|| {
-        Problem::wrong(wording!(
-            "forbidden_test_number",
-            "this line may not dial {number}: enter another phone, or allow its prefix in the settings",
-            number
-        ))
+    settings.permit(&number, ChosenBy::Setting).map_err(|forbidden| {
+        Problem::wrong(match forbidden {
+            Forbidden::NotAllowed => wording!(
+                "forbidden_test_number",
+                "this line may not dial {number}: enter another phone, or allow its prefix in the settings",
+                number
+            ),
+            other => other.wording(&number),
+        })
     })
 }
 
@@ -91,11 +93,12 @@ async fn dial(
     tier: &Arc<Tier>,
     touchpoint_config: &TouchpointConfig,
     uses_second_trunk: bool,
-    number: Number,
+    number: &Dialable,
 ) -> std::result::Result<Attempt, Fault> {
     let (first, second) = pbx::TrunkSetup::read(tier, touchpoint_config).await?;
     let trunk = if uses_second_trunk { second } else { Some(first) };
     let trunk = trunk.ok_or_else(|| Cause::CallRefused.with("the line has no second trunk"))?;
+    let number = Number::new(number.as_str()).map_err(|error| Cause::CallRefused.with(error))?;
     let account = trunk.account().await?;
     voice::sip::test_call(account, number, RING_TIME).await.map_err(|fault| pbx::fault(&fault))
 }

@@ -5,6 +5,7 @@ use crate::browser::{self, Purpose};
 use crate::call::Call;
 use crate::conference::{Guest, Target};
 use crate::shared::{PAUSE, with_timeout};
+use channels::voice::ChosenBy;
 use messages::staff::phones;
 use std::time::Instant;
 use voice::decision::{Cause, Line, Role};
@@ -64,10 +65,10 @@ impl Call {
     }
 
     /// An error is the store's. No event is taken meanwhile, so none is missed by the new line.
-    async fn ring_guest(&self, guest: &Guest) -> Result<std::result::Result<Party, Cause>> {
+    async fn ring_guest(&mut self, guest: &Guest) -> Result<std::result::Result<Party, Cause>> {
         let party = match &guest.target {
             // It is shown the line's own number, as a customer is.
-            Target::Number(number) => self.dial(&Role::Customer, number).await,
+            Target::Number(number) => self.dial_outsider(number, ChosenBy::Agent).await,
             Target::User(user) if with_timeout(browser::is_chosen(&self.shared, user)).await? => {
                 let purpose = if guest.is_own_request { Purpose::Monitoring } else { Purpose::Consultation };
                 return Ok(self.ring_browser(user, purpose, &guest.host).ok_or(Cause::Failed));
@@ -75,7 +76,7 @@ impl Call {
             Target::User(user) => {
                 let phone = async { Ok(phones::of_user(&self.shared.tier.store, user).await?) };
                 let number = with_timeout(phone).await?.normal;
-                self.dial(&Role::Phone(guest.agent.clone()), &number).await
+                self.dial_staff(&Role::Phone(guest.agent.clone()), &number).await?
             }
         };
         Ok(party.inspect(|party| self.shared.parties.follow(*party, &self.address)))

@@ -1,5 +1,5 @@
 //! The jobs that e-mail administrators about a touchpoint, connection or rule that keeps failing, a daily limit that
-//! is reached, or a restore.
+//! is reached, a restore, or an emergency call.
 
 use super::retry;
 use messages::DAY_MS;
@@ -13,6 +13,7 @@ use messages::organisation::permissions::Organisation;
 use messages::organisation::rights::Right;
 use messages::staff::users;
 use messages::touchpoints::health::{self, Health};
+use messages::voice::emergency_notice;
 use outside::{Cause, Retry};
 use web_base::{Result, Tier};
 
@@ -30,6 +31,7 @@ pub(crate) async fn send(tier: &Tier, job: &Job) -> Result {
     let warning = match daily_limits::Kind::from_word(&place.subject) {
         Some(kind) => about_daily_limit(tier, place, kind).await?,
         None if place.subject == restore_notice::EMAIL_SUBJECT => about_restore(tier, place).await?,
+        None if place.subject == emergency_notice::EMAIL_SUBJECT => Some(about_emergency(tier, job).await?),
         None => match about_touchpoint(tier, place).await? {
             None => about_automation(tier, place).await?,
             found => found,
@@ -70,6 +72,19 @@ async fn about_daily_limit(tier: &Tier, place: &Place, kind: daily_limits::Kind)
          Check that today's traffic is genuine. If it is, raise the limit:\n\n{link}\n"
     );
     Ok(Some(Alert { subject: format!("{name} has reached a daily limit"), text }))
+}
+
+async fn about_emergency(tier: &Tier, job: &Job) -> Result<Alert> {
+    let name = cluster_config::name(&tier.store, &job.place.destination).await?;
+    let time =
+        jiff::Timestamp::from_millisecond(job.created_at).unwrap_or_default().strftime("%Y-%m-%d %H:%M UTC");
+    let link = format!("{}/live?domain={}", tier.url, job.place.domain);
+    let text = format!(
+        "{name} dialled an emergency number at {time}.\n\n\
+         Find out whether they need help, and where they are. The emergency services see the company's number, and \
+         may send help to its address.\n\n{link}\n"
+    );
+    Ok(Alert { subject: format!("{name} has dialled an emergency number"), text })
 }
 
 async fn about_restore(tier: &Tier, place: &Place) -> Result<Option<Alert>> {

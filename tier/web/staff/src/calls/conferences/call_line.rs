@@ -1,6 +1,7 @@
 //! The line of a live call, and the guests that it can reach.
 
 use crate::desk::phone_lines::Line;
+use channels::voice::ChosenBy;
 use messages::conversations::conversation::Conversation;
 use messages::staff::phones;
 use messages::staff::users::User;
@@ -9,7 +10,6 @@ use messages::voice::{browser_phones, calls};
 use messages::{Error, wording};
 use web_base::Caller;
 use web_base::Result;
-use web_calls::pbx;
 
 /// Refuses a call whose audio does not pass through a media server.
 pub(super) async fn of(caller: &Caller, conversation: &Conversation) -> Result<Line> {
@@ -27,7 +27,7 @@ pub(super) async fn of(caller: &Caller, conversation: &Conversation) -> Result<L
 
 pub(super) async fn check_reaches(caller: &Caller, line: &Line, user: &User) -> Result {
     let phone = phones::of_user(caller.store(), &user.id).await?.normal;
-    let has_phone = !phone.is_empty() && pbx::may_dial(&line.settings, &phone);
+    let has_phone = line.settings.permit(&phone, ChosenBy::Setting).is_ok();
     if has_phone || browser_phones::is_chosen(caller.store(), &user.id).await? {
         return Ok(());
     }

@@ -34,9 +34,10 @@ pub(super) async fn invite(caller: &Caller, request: InviteGuest) -> Result<Noth
     let conversation = find(caller, &conversation).await?;
     let line = call_line::of(caller, &conversation).await?;
     if agent.is_empty() {
-        let name = line.number(caller, &number, &ContactId::default(), None).await?;
-        add(caller, &conversation.id, Guest { name, role: Role::Consulted, takes_over, ..Guest::default() })
-            .await?;
+        let number = line.number(caller, &number, &ContactId::default(), None).await?;
+        let mut call = lock_own(caller, &conversation.id).await?;
+        call.add_number(&number, takes_over).await?;
+        call.commit().await?;
     } else {
         caller.check_id(&agent)?;
         let user = lookups::user_of(caller.store(), &caller.user.account, &agent).await?;
