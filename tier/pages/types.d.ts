@@ -140,6 +140,7 @@ interface Field {
   type?:
     | "text"
     | "email"
+    | "tel"
     | "password"
     | "search"
     | "number"

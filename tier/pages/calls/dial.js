@@ -20,7 +20,7 @@ import { follow } from "./call-tracker.js";
 
 const hasPhone = async () => Boolean(directory.phone) || usesBrowser() || askPhone("own_phone_save");
 
-/** @param {Callee} callee @param {string} name @param {Way} way */
+/** Without a contact, the server finds one by the number. @param {Partial<Callee>} callee @param {string} name @param {Way} way */
 export async function dial(callee, name, way) {
   const { contact, continues } = callee;
   const start = () => call("calls/start", { ...(continues ? { continues } : { contact }), ...way, epoch: desk.epoch });
@@ -35,6 +35,20 @@ const lineChoices = () =>
     const name = directory.touchpoints.find(({ id }) => id === touchpoint)?.name ?? touchpoint;
     return [touchpoint, is_simulated ? `${name} (${t("simulated_phone")})` : name];
   });
+
+const lineField = () =>
+  field("call_line", { type: "select", choices: lineChoices(), when: () => directory.lines.length > 1 });
+
+/** The dial pad. @param {string} [number] as typed so far */
+export async function askNumber(number) {
+  if (!(await hasPhone())) return;
+  await ask(t("dial_pad"), {
+    fields: [field("call_number", { type: "tel", required: true, hint: t("dial_pad_hint") }), lineField()],
+    values: { call_number: number },
+    verb: t("call"),
+    action: ({ call_number, call_line }) => dial({}, call_number, { number: call_number, touchpoint: call_line }),
+  });
+}
 
 /** @param {Callee} callee @param {string} name @param {Address[]} numbers @param {boolean} wantsOther */
 function askWay(callee, name, numbers, wantsOther) {
@@ -52,7 +66,7 @@ function askWay(callee, name, numbers, wantsOther) {
         hint: t(callee.suggested ? "call_typed_by_visitor" : "call_typed_hint"),
         when: ({ call_number }) => !call_number,
       }),
-      field("call_line", { type: "select", choices: lineChoices(), when: () => directory.lines.length > 1 }),
+      lineField(),
     ],
     values: { call_number: wantsOther ? "" : known[0]?.[0], call_typed: callee.suggested },
     verb: t("call"),

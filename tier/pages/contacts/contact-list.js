@@ -1,5 +1,6 @@
 // Tables of contacts: the results of a search, and the list to browse.
 
+import { mayCall } from "../calls/call-offer.js";
 import { startConversation } from "../desk/actions/start-conversation.js";
 import { h } from "../lib/dom.js";
 import { t } from "../lib/text.js";
@@ -10,7 +11,6 @@ import { pagedList } from "./paged-list.js";
 
 /** @typedef {Contact & {addresses: Address[], company?: string}} Row */
 
-export const mayCall = () => Boolean(directory.agent) && directory.lines.length > 0;
 export const mayWrite = () => Boolean(directory.agent) && directory.apps.length > 0;
 
 /** @param {string} contact */

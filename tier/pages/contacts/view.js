@@ -1,5 +1,6 @@
 // Finding, making and erasing contacts, and the way to companies.
 
+import { callOfferButton, mayCall } from "../calls/call-offer.js";
 import { startConversation } from "../desk/actions/start-conversation.js";
 import { contactCard } from "../desk/contact/card.js";
 import { readInDialog } from "../desk/conversation/reader.js";
@@ -15,7 +16,7 @@ import { call, directory, navigate, url } from "../shell/session.js";
 import { showBlocked } from "./blocked.js";
 import { caseTimeline } from "./case-timeline.js";
 import { companyList, companyPage } from "./companies.js";
-import { callContact, contactTable, mayCall, mayWrite, newestContacts } from "./contact-list.js";
+import { callContact, contactTable, mayWrite, newestContacts } from "./contact-list.js";
 import { erasePerson, exportPerson } from "./personal-data.js";
 
 await Promise.all([addTexts("customers"), addStyles("screens"), addStyles("cases")]);
@@ -92,8 +93,10 @@ export function view(element, [id, company]) {
     /** @type {Match[]} */
     const found = await call("contacts/search", { query });
     const rows = found.map(({ contact, addresses }) => ({ ...contact, addresses }));
+    const offer = callOfferButton(query);
     patch(
       results,
+      offer && h("div", "buttons", offer),
       contactTable(rows, t(query ? "no_match" : "type_to_search")),
       found.at(-1)?.more && h("p", "muted", t("more_matches")),
     );

@@ -1,6 +1,7 @@
 // A searchable list of the screen's actions, the other screens, and the cases and customers that match what is typed.
 
 import "../desk/load-styles.js";
+import { callOffer } from "../calls/call-offer.js";
 import { pick } from "../lib/dialog.js";
 import { fold } from "../lib/folding.js";
 import { t } from "../lib/text.js";
@@ -55,13 +56,15 @@ export async function openCommandMenu(screens) {
   /** @param {string} query */
   async function search(query) {
     const typed = query.trim();
+    const offer = callOffer(typed);
+    const calls = offer ? [{ heading: t("actions"), label: offer.label, detail: "", value: offer.open }] : [];
     const number = typed.match(CASE_NUMBER)?.[1];
-    if (number && opens("cases")) return [goTo(t("command_case", { number }), caseUrl(Number(number)))];
+    if (number && opens("cases")) return [goTo(t("command_case", { number }), caseUrl(Number(number))), ...calls];
     const found = commands.filter(({ label }) => fold(label).includes(fold(typed)));
     // A command must not wait for the server.
     if (found.length || typed.length < SEARCHED_LENGTH_MIN) return found;
     const inCases = goTo(t("command_search_cases", { text: typed }), url("/cases", { view: "all", search: typed }));
-    return [...(opens("contacts") ? await customers(typed) : []), ...(opens("cases") ? [inCases] : [])];
+    return [...(opens("contacts") ? await customers(typed) : []), ...calls, ...(opens("cases") ? [inCases] : [])];
   }
 
   const command = await pick(t("command_menu"), search);

@@ -1,5 +1,6 @@
 // "Assigned to you" and the inbox, with search, filters, order and selection.
 
+import { callOfferButton, mayCall, openDialPad } from "../../calls/call-offer.js";
 import { arrows, h, patch } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { coalesce } from "../../lib/net.js";
@@ -96,7 +97,8 @@ export function lists(selected, open, signal) {
   const begin = iconButton("edit", t("new_conversation"), async () =>
     (await import("../actions/start-conversation.js")).startConversation(),
   );
-  const bar = h("div", "bar", search, toggle, begin);
+  const dialPad = iconButton("phone", t("dial_pad"), () => openDialPad());
+  const bar = h("div", "bar", search, toggle, dialPad, begin);
   const both = h("div", "scroll");
   const workload = deskLoad(show, signal);
 
@@ -197,6 +199,7 @@ export function lists(selected, open, signal) {
       h(
         "div",
         "buttons",
+        callOfferButton(search.value),
         offset > 0 && button(t("first_page"), () => turn(0)),
         Boolean(inbox.next) && button(t("next_page"), () => turn(inbox.next ?? 0)),
       ),
@@ -223,6 +226,7 @@ export function lists(selected, open, signal) {
 
   function showDirectory() {
     filters?.refresh();
+    dialPad.hidden = !mayCall();
     begin.hidden = directory.apps.length === 0;
   }
 

@@ -271,6 +271,7 @@ export const staff = {
   call_typed: "Other number",
   call_typed_hint: "For an international number, include the country code, such as +34.",
   call_typed_by_visitor: "The visitor typed this number. It has not been verified.",
+  dial_pad_hint: "A full number or an extension. In an emergency, use another phone.",
   call_line: "Line",
   call_hold: "Hold",
   call_resume: "Resume",

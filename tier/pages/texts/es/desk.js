@@ -267,6 +267,7 @@ export const staff = {
   call_typed: "Otro número",
   call_typed_hint: "Si es un número internacional, incluye el prefijo del país, como +34.",
   call_typed_by_visitor: "El visitante escribió este número y nadie lo ha verificado.",
+  dial_pad_hint: "Un número completo o una extensión. En una emergencia, usa otro teléfono.",
   call_line: "Línea",
   call_hold: "Poner en espera",
   call_resume: "Retomar",
