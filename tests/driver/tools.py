@@ -114,6 +114,12 @@ TURN_SERVER = Tool(
     ],
     by_hand="(the TURN server needs Debian 12)",
 )
+NFTABLES = Tool(
+    "nftables",
+    ["nft"],
+    [WithLibraries(["usr/sbin/nft"], ["nftables", "libnftables1", "libnftnl11", "libjansson4", "libedit2"])],
+    by_hand="(the NAT needs Debian 12)",
+)
 
 CLIENT_GENERATORS = [
     Tool(

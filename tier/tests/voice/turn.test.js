@@ -1,4 +1,4 @@
-// An agent whose network passes only TCP port 443, and coturn as the manual sets it up.
+// A caller behind NAT, an agent whose network passes only TCP port 443, and coturn as the manual sets it up.
 
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -8,14 +8,13 @@ import { assertAccessible, closePages, needsBrowser, press, see } from "../harne
 import { company, setUp } from "../harness/company.js";
 import { certificate, cleanUp, folder, onPath, ROOT, run, serve, until } from "../harness/processes.js";
 import { browserPhone } from "../harness/voice/browser-phone.js";
-import { AT_LOOPBACK, audioLine, PATIENT, portsOf, ringing } from "../harness/voice/company.js";
-import { homeBehindFirewall, RELAY_ADDRESS } from "../harness/voice/home-network.js";
-import { addInterface, launchPeer, needsPhones } from "../harness/voice/namespace.js";
-import { startPbx } from "../harness/voice/pbx.js";
+import { PATIENT, portsOf, ringing, voiceLine } from "../harness/voice/company.js";
+import { addInterface, launchPeer, needsPhones, ownPorts } from "../harness/voice/namespace.js";
 import { phone } from "../harness/voice/phones.js";
+import { homeBehindFirewall, NAT_ADDRESS, networkBehindNat, RELAY_ADDRESS, SIP_ADDRESS } from "../harness/voice/remote-networks.js";
 
 const SECRET = "the secret of the relay";
-const needsRelay = { skip: needsBrowser.skip || (!onPath("turnserver") && "the relay needs `./test voice`") };
+const needsRelay = { skip: needsBrowser.skip || (!(onPath("turnserver") && onPath("nft")) && "the relay and the NAT need `./test voice`") };
 
 async function startRelay(mediaAddress) {
   const home = folder();
@@ -35,14 +34,18 @@ async function startRelay(mediaAddress) {
 describe("an agent behind a strict firewall", needsPhones(), () => {
   after(() => closePages().finally(cleanUp));
 
-  it("is warned before the first call, and talks through the relay once that runs", needsRelay, async () => {
+  it("is warned before the first call, and talks through the relay with a caller behind NAT", needsRelay, async () => {
     const secretFile = join(folder(), "turn.secret");
     writeFileSync(secretFile, `${SECRET}\r\n`);
     const mediaAddress = addInterface();
     const relay = ["--turn-servers", `turns:${RELAY_ADDRESS}:443`, "--turn-secret-file", secretFile];
-    const server = await serve({ args: [...AT_LOOPBACK, "--media-address", mediaAddress, ...relay] });
-    const [firm, pbx] = [await company(await setUp(server.web, await server.link()), PATIENT), await startPbx()];
-    const line = await audioLine(firm, pbx, { mode: ringing(firm.billing) });
+    const network = await networkBehindNat();
+    const trunk = ["--sip-listen", SIP_ADDRESS, "--webhook-networks", NAT_ADDRESS, "--media-latch-networks", NAT_ADDRESS];
+    const server = await serve({ args: [...trunk, "--media-address", mediaAddress, ...relay] });
+    const firm = await company(await setUp(server.web, await server.link()), PATIENT);
+    const port = ownPorts();
+    const fixedAddress = { server: NAT_ADDRESS, registers: false, port, is_enabled: true, carries_audio: true };
+    const line = await voiceLine(firm, { mode: ringing(firm.billing), ...fixedAddress });
     const { wrap } = await homeBehindFirewall(server.web);
     // The relay's certificate is not a public one, and it has no name here.
     const flags = [
@@ -56,10 +59,11 @@ describe("an agent behind a strict firewall", needsPhones(), () => {
     await startRelay(mediaAddress);
     await press(ana.bar, "Try again");
     await ana.bar.getByText("Audio cannot reach the media server").waitFor({ state: "hidden" });
-    const rosa = await phone("+34600111222");
-    rosa.dial(line.user);
+    const rosa = await phone("+34600111222", { network });
+    rosa.command("dial", `sip:${line.user}@${SIP_ADDRESS}:${port}`);
     await ana.answer();
     await Promise.all([ana.hearsOnly(rosa), rosa.hearsOnly(ana)]);
+    assert.match(rosa.trace(), /c=IN IP4 192\.168\.1\.2/);
     await ana.bar.getByTitle("The audio passes a relay").waitFor();
     const [{ username, credential }] = await ana.page.evaluate(() => probe.peers.at(-1).getConfiguration().iceServers);
     assert.ok(Number.parseInt(username, 10) <= Date.now() / 1000 + 3600 && !credential.includes(SECRET));

@@ -40,10 +40,10 @@ export function needsPhones({ hasNameServer = false } = {}) {
 }
 
 /** Starts a phone, the PBX or sipp; nowhere but in the namespace. */
-export function launchPeer(name, args, options) {
+export function launchPeer(name, args, { wrap = (program) => program, ...options } = {}) {
   const routes = readFileSync("/proc/net/route", "utf8").trim().split("\n").slice(1);
   assert.ok(isInside && routes.length === 0, `${name} runs only after needsPhones()`);
-  return launch(onPath(name), args, { stdio: ["ignore", "pipe", "pipe"], ...options });
+  return launch(wrap(onPath(name)), args, { stdio: ["ignore", "pipe", "pipe"], ...options });
 }
 
 /** The folder `lib` of a program, installed or unpacked. */

@@ -17,16 +17,17 @@ const FRAMES_HEARD = 25;
 const SOUND_PORTS = 20;
 /** During a call, baresip prints its bit rate ten times a second. */
 const STATUS_LINES = /\s*\[[\d:]+\] audio=\S+ \(bit\/s\) */g;
+const LOOPBACK = { address: "127.0.0.1", controlAddress: "127.0.0.1" };
 let phones = 0;
 
 const OPUS = ["opus_stereo no", "opus_sprop_stereo no", "ausrc_srate 8000", "module opus.so"].join("\n");
 
-const configuration = (home, port, hasOnlyOpus) => `
+const configuration = (home, port, hasOnlyOpus, { address, controlAddress }) => `
 module_path ${librariesOf("baresip")}/baresip/modules
-net_interface 127.0.0.1
+net_interface ${address}
 dns_server 127.0.0.1:${port + 3}
-sip_listen 127.0.0.1:${port}
-ctrl_tcp_listen 127.0.0.1:${port + 2}
+sip_listen ${address}:${port}
+ctrl_tcp_listen ${controlAddress}:${port + 2}
 rtp_ports ${port + 4}-${port + 3 + SOUND_PORTS}
 audio_source aufile,${home}/tone.wav
 audio_player aubridge,nowhere
@@ -43,9 +44,9 @@ module_app ctrl_tcp.so
 `;
 
 /** The control port, which speaks JSON in netstrings. It returns a function that sends a command. */
-async function control(port, hear) {
+async function control(address, port, hear) {
   const socket = await until(() => {
-    const attempt = connect(port, "127.0.0.1");
+    const attempt = connect(port, address);
     return once(attempt, "connect").then(
       () => attempt,
       () => null,
@@ -91,21 +92,21 @@ function record(home, measure) {
 /**
  * A registered phone. With `answers` it does so at once; `name` is shown to those whom it calls. `says` is a WAV file
  * to send in place of its tone. `encryption` is baresip's `srtp` or `srtp-mand`. With `answers: "early"` it signals early media.
- * `keyMode` is baresip's `rtpevent` or `info`.
+ * `keyMode` is baresip's `rtpevent` or `info`. In another `network` it does not register.
  */
 export async function phone(
   number,
-  { answers = false, name = "", hasOnlyOpus = false, encryption = "", says, keyMode = "rtpevent" } = {},
+  { answers = false, name = "", hasOnlyOpus = false, encryption = "", says, keyMode = "rtpevent", network = LOOPBACK } = {},
 ) {
   const [home, port, pitch] = [folder(), ownPorts(4 + SOUND_PORTS), PITCHES[phones++ % PITCHES.length]];
-  const account = `<sip:${number}@${PBX.address}>;auth_pass=${PBX.password};regint=3600;dtmfmode=${keyMode}${encryption && `;mediaenc=${encryption}`}`;
+  const account = `<sip:${number}@${PBX.address}>;auth_pass=${PBX.password};regint=${network === LOOPBACK ? 3600 : 0};dtmfmode=${keyMode}${encryption && `;mediaenc=${encryption}`}`;
   writeFileSync(
     join(home, "accounts"),
     `${name && `"${name}" `}${account};answermode=${answers === true ? "auto" : answers || "manual"}\n`,
   );
-  writeFileSync(join(home, "config"), configuration(home, port, hasOnlyOpus));
+  writeFileSync(join(home, "config"), configuration(home, port, hasOnlyOpus, network));
   writeFileSync(join(home, "tone.wav"), says ?? tone(pitch, TONE_S));
-  const program = launchPeer("baresip", ["-4", "-s", "-f", home]);
+  const program = launchPeer("baresip", ["-4", "-s", "-f", home], { wrap: network.wrap });
   /** Its calls, oldest first. `state` is calling, ringing, talking or ended; `end` is baresip's reason. */
   const calls = [];
   const keys = [];
@@ -117,7 +118,7 @@ export async function phone(
     CALL_ESTABLISHED: "talking",
     CALL_CLOSED: "ended",
   };
-  const command = await control(port + 2, ({ type, id, peeruri, peerdisplayname, param, rtcp_stats }) => {
+  const command = await control(network.controlAddress, port + 2, ({ type, id, peeruri, peerdisplayname, param, rtcp_stats }) => {
     if (type === "CALL_RTCP") reports.push(rtcp_stats);
     if (type === "CALL_DTMF_START") keys.push(param);
     if (!STATES[type]) return;
@@ -201,7 +202,7 @@ export async function phone(
     keys,
     stop: () => program.stop(),
   };
-  await program.printed(/200 OK .*\[\d+ bindings?\]/);
+  if (network === LOOPBACK) await program.printed(/200 OK .*\[\d+ bindings?\]/);
   return own;
 }
 

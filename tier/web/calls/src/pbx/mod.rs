@@ -5,12 +5,12 @@ pub mod traces;
 
 pub use account::{TrunkSetup, account, prefixes};
 
-use channels::voice::{ERRORS, Settings};
+use channels::voice::ERRORS;
 use messages::touchpoints::health::{self, Direction, Kind, Measurement};
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use outside::{Cause, Checklist, Fault, Trace};
 use std::sync::Arc;
-use voice::{Attempt, Number, Prefixes, Trunk, sip};
+use voice::{Attempt, Trunk, sip};
 use web_base::Tier;
 use web_base::problem::store_fault;
 
@@ -129,10 +129,4 @@ async fn lasting_refusal(
     let mut recent = log.into_iter().filter(|entry| Some(entry.made_at) >= health.failing_since);
     let call = recent.find(|entry| entry.kind == Kind::Call && entry.cause == health.cause);
     Ok(call.and_then(|call| Some(Cause::from_word(&call.cause)?.with(call.detail).traced(call.trace.0))))
-}
-
-/// Whether a customer or an agent may be rung at this number in E.164, or at this extension.
-pub fn may_dial(settings: &Settings, number: &str) -> bool {
-    let prefixes = Prefixes::new(&settings.prefixes);
-    !settings.is_own(number) && Number::new(number).is_ok_and(|number| prefixes.allows(&number))
 }
