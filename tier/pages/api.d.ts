@@ -1820,7 +1820,11 @@ after: string, };
 /**
  * The media server's answer to a WebRTC offer.
  */
-type BrowserAnswer = { sdp: string, };
+type BrowserAnswer = { sdp: string,
+/**
+ * The relays that the browser may use if it has no direct path.
+ */
+ice_servers: Array<IceServer>, };
 
 /**
  * A window's request for a connection to the media server.
@@ -2055,7 +2059,11 @@ is_held: boolean,
 /**
  * Whether its audio passes through a media server.
  */
-has_audio: boolean, recording: CallRecordingStatus, answered_at: number | null, ended_at: number | null, outcome: CallOutcome, ended_by: CallSide, };
+has_audio: boolean, recording: CallRecordingStatus, side_without_audio: CallAudioSide,
+/**
+ * It is stored at the end.
+ */
+audio_quality: Array<CallAudioQuality>, answered_at: number | null, ended_at: number | null, outcome: CallOutcome, ended_by: CallSide, };
 
 /**
  * Sends a webhook.
@@ -2073,6 +2081,53 @@ headers: { [key in string]: string },
  * The fields of its JSON; none: the standard ones.
  */
 body: { [key in string]: string }, };
+
+/**
+ * Why a side's audio was missing for some seconds.
+ */
+type CallAudioProblem = "" | "never_arrived" | "stopped" | "other_address" | "wrong_key";
+
+/**
+ * The network between the media server and one side of a call. Counts are of packets.
+ */
+type CallAudioQuality = {
+/**
+ * The agent's id; empty for the customer.
+ */
+agent: string,
+/**
+ * Those of this side that were played.
+ */
+received: number,
+/**
+ * Those that were lost, or came too late.
+ */
+lost: number,
+/**
+ * Their mean jitter.
+ */
+jitter_ms: number | null,
+/**
+ * Those that were sent to this side.
+ */
+sent: number,
+/**
+ * Those that it has missed. This and the round trip are known only if it sends RTCP.
+ */
+sent_lost: number | null,
+/**
+ * The mean.
+ */
+round_trip_ms: number | null,
+/**
+ * The first of each phone counts.
+ */
+problem: CallAudioProblem, };
+
+/**
+ * The side whose audio does not arrive.
+ */
+type CallAudioSide = "" | "customer" | "agent";
 
 /**
  * The side that has dialled.
@@ -2698,7 +2753,7 @@ columns: Array<string>, };
 /**
  * The cause of a failed attempt. Pages have its texts as `cause.WORD` and `remedy.WORD`.
  */
-type Cause = "cluster" | "not_routed" | "store" | "unreachable" | "app_failed" | "throttled" | "refused" | "gone" | "redirected" | "private_address" | "bad_address" | "provider_down" | "provider_busy" | "credentials" | "encryption" | "signature" | "unreadable" | "no_answer" | "unregistered" | "restricted" | "silent" | "not_allowed" | "other_service" | "not_my_domain" | "no_run_as_user" | "no_external_id" | "quota_used" | "exchange_down" | "exchange_refuses" | "first_trunk_down" | "second_trunk_down" | "port_taken" | "app_not_reviewed" | "not_subscribed" | "wrong_webhook" | "unknown_account" | "unverified_sender" | "payment_required" | "protocol_disabled" | "other_inbox" | "mailbox_full" | "call_limit" | "no_media_server" | "no_common_codec" | "no_recipient" | "opted_out" | "window_closed" | "blocked_country" | "no_mms" | "several_cases" | "record_busy" | "thread_taken" | "recipient_busy" | "recipient_deferred" | "unverified_recipient" | "rejected" | "too_large" | "file_gone" | "blocked" | "ignored" | "filtered" | "unknown_field" | "no_channel" | "declined" | "unsendable" | "no_phone" | "restored" | "template_refused" | "file_not_ready" | "no_sent_copy" | "status_refused" | "unknown_name" | "call_refused" | "unusable_audio" | "unknown_peer";
+type Cause = "cluster" | "not_routed" | "store" | "unreachable" | "app_failed" | "throttled" | "refused" | "gone" | "redirected" | "private_address" | "bad_address" | "provider_down" | "provider_busy" | "credentials" | "encryption" | "signature" | "unreadable" | "no_answer" | "unregistered" | "restricted" | "silent" | "not_allowed" | "other_service" | "not_my_domain" | "no_run_as_user" | "no_external_id" | "quota_used" | "exchange_down" | "exchange_refuses" | "first_trunk_down" | "second_trunk_down" | "port_taken" | "app_not_reviewed" | "not_subscribed" | "wrong_webhook" | "unknown_account" | "unverified_sender" | "payment_required" | "protocol_disabled" | "other_inbox" | "mailbox_full" | "call_limit" | "no_media_server" | "line_without_audio" | "no_common_codec" | "no_recipient" | "opted_out" | "window_closed" | "blocked_country" | "no_mms" | "several_cases" | "record_busy" | "thread_taken" | "recipient_busy" | "recipient_deferred" | "unverified_recipient" | "rejected" | "too_large" | "file_gone" | "blocked" | "ignored" | "filtered" | "unknown_field" | "no_channel" | "declined" | "unsendable" | "no_phone" | "restored" | "template_refused" | "file_not_ready" | "no_sent_copy" | "status_refused" | "unknown_name" | "call_refused" | "unusable_audio" | "missing_audio" | "unknown_peer";
 
 /**
  * What is absent stays as it is.
@@ -5071,6 +5126,8 @@ fragment: string, };
  * The opening hours of a queue.
  */
 type HoursStep = { queue: string, };
+
+type IceServer = { urls: Array<string>, username: string, credential: string, };
 
 /**
  * The one record that a request is about, or has created.
@@ -7550,6 +7607,10 @@ records_outgoing: boolean,
  */
 announcement: string,
 /**
+ * Whether a recording goes on while the customer is on hold, or waits for a transfer.
+ */
+records_hold: boolean,
+/**
  * The age at which the audio of calls is deleted. With 0 it stays as long as its conversation.
  */
 retention_days: number,
@@ -8044,7 +8105,7 @@ cells: Array<ReportCell>, };
 /**
  * A metric that reports can show.
  */
-type ReportMeasure = "arrived" | "conversations" | "answered" | "abandoned" | "short_abandons" | "overflowed" | "transferred" | "open" | "uncertain" | "in_time" | "service_level" | "service_target" | "abandonment" | "inbound" | "inbound_answered" | "inbound_abandoned" | "inbound_abandonment" | "inbound_answer_mean_ms" | "inbound_wait_mean_ms" | "inbound_wait_p50_ms" | "inbound_wait_p90_ms" | "inbound_wait_max_ms" | "wait_mean_ms" | "wait_p50_ms" | "wait_p90_ms" | "wait_p95_ms" | "wait_max_ms" | "answer_mean_ms" | "abandon_mean_ms" | "handled" | "handling_ms" | "handling_mean_ms" | "handling_p50_ms" | "handling_p90_ms" | "shared_handling_mean_ms" | "wrap_up_mean_ms" | "calls" | "talk_ms" | "talk_mean_ms" | "hold_mean_ms" | "first_reply_mean_ms" | "first_reply_p50_ms" | "first_reply_p90_ms" | "first_reply_accepted_mean_ms" | "no_reply" | "resolution_mean_ms" | "resolution_p50_ms" | "resolution_p90_ms" | "offers" | "accepted" | "declined" | "missed" | "acceptance" | "presence_ms" | "busy_ms" | "idle_ms" | "paid_ms" | "productive_ms" | "overrun_ms" | "occupancy" | "concurrency" | "load" | "messages" | "customer_messages" | "agent_messages" | "bot_messages" | "earlier_messages" | "file_messages" | "reply_mean_ms" | "reply_p50_ms" | "reply_p90_ms" | "deliveries" | "failed_deliveries" | "failure_rate" | "ratings" | "rating_mean" | "positive_ratings" | "negative_ratings" | "satisfaction" | "rating_requests" | "response_rate" | "runs" | "runs_assigned" | "runs_closed" | "runs_fallback" | "runs_left" | "flow_mean_ms" | "bot_talks" | "bot_solved" | "bot_handed_over" | "bot_left" | "bot_failed" | "bot_solved_rate" | "bot_mean_ms" | "cases_created" | "cases_solved" | "cases_reopened" | "backlog" | "overdue_backlog" | "reopen_rate" | "first_contact_resolution" | "case_resolution_mean_ms" | "case_resolution_p50_ms" | "case_resolution_p90_ms" | "sla_targets" | "sla_missed" | "sla_attainment" | "quality_reviews" | "quality_score" | "quality_pass_rate" | "critical_failures" | "appeals" | "reviews_rescored" | "adherence" | "conformance" | "scheduled_ms" | "out_of_adherence_ms" | "planned_work_ms" | "worked_ms" | "unknown_status_ms" | "forecast_volume" | "actual_volume" | "actual_to_forecast" | "forecast_error";
+type ReportMeasure = "arrived" | "conversations" | "answered" | "abandoned" | "short_abandons" | "overflowed" | "transferred" | "open" | "uncertain" | "in_time" | "service_level" | "service_target" | "abandonment" | "inbound" | "inbound_answered" | "inbound_abandoned" | "inbound_abandonment" | "inbound_answer_mean_ms" | "inbound_wait_mean_ms" | "inbound_wait_p50_ms" | "inbound_wait_p90_ms" | "inbound_wait_max_ms" | "wait_mean_ms" | "wait_p50_ms" | "wait_p90_ms" | "wait_p95_ms" | "wait_max_ms" | "answer_mean_ms" | "abandon_mean_ms" | "handled" | "handling_ms" | "handling_mean_ms" | "handling_p50_ms" | "handling_p90_ms" | "shared_handling_mean_ms" | "wrap_up_mean_ms" | "calls" | "talk_ms" | "talk_mean_ms" | "hold_mean_ms" | "calls_without_audio" | "customer_loss" | "customer_jitter" | "customer_round_trip" | "agent_loss" | "agent_jitter" | "agent_round_trip" | "first_reply_mean_ms" | "first_reply_p50_ms" | "first_reply_p90_ms" | "first_reply_accepted_mean_ms" | "no_reply" | "resolution_mean_ms" | "resolution_p50_ms" | "resolution_p90_ms" | "offers" | "accepted" | "declined" | "missed" | "acceptance" | "presence_ms" | "busy_ms" | "idle_ms" | "paid_ms" | "productive_ms" | "overrun_ms" | "occupancy" | "concurrency" | "load" | "messages" | "customer_messages" | "agent_messages" | "bot_messages" | "earlier_messages" | "file_messages" | "reply_mean_ms" | "reply_p50_ms" | "reply_p90_ms" | "deliveries" | "failed_deliveries" | "failure_rate" | "ratings" | "rating_mean" | "positive_ratings" | "negative_ratings" | "satisfaction" | "rating_requests" | "response_rate" | "runs" | "runs_assigned" | "runs_closed" | "runs_fallback" | "runs_left" | "flow_mean_ms" | "bot_talks" | "bot_solved" | "bot_handed_over" | "bot_left" | "bot_failed" | "bot_solved_rate" | "bot_mean_ms" | "cases_created" | "cases_solved" | "cases_reopened" | "backlog" | "overdue_backlog" | "reopen_rate" | "first_contact_resolution" | "case_resolution_mean_ms" | "case_resolution_p50_ms" | "case_resolution_p90_ms" | "sla_targets" | "sla_missed" | "sla_attainment" | "quality_reviews" | "quality_score" | "quality_pass_rate" | "critical_failures" | "appeals" | "reviews_rescored" | "adherence" | "conformance" | "scheduled_ms" | "out_of_adherence_ms" | "planned_work_ms" | "worked_ms" | "unknown_status_ms" | "forecast_volume" | "actual_volume" | "actual_to_forecast" | "forecast_error";
 
 /**
  * A measure, with its title and definition.

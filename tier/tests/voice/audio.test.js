@@ -149,9 +149,9 @@ describe("the audio of a trunk", needsPhones(), () => {
 
   it("is measured by RTCP on both sides, also with SRTP, for History and reports", async () => {
     const firm = await company(account, PATIENT);
-    const line = await audioLine(firm, pbx, { srtp: "optional" });
+    const line = await audioLine(firm, pbx, { srtp: "optional", mode: ringing(firm.billing) });
     const plain = await phone("202", { answers: true });
-    const agent = await agentAt(firm, "Ana", plain.number);
+    const agent = await agentAt(firm, "Ana", plain.number, [firm.billing]);
     await silentDesk(agent);
     const rosa = await phone("+34600111222", { encryption: "srtp-mand" });
     rosa.dial(line.user);

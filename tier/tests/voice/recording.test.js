@@ -241,11 +241,13 @@ describe("recording", needsPhones(), () => {
     }
     async function pay(conversation) {
       const status = async () => (await own.lastCall()).call.recording;
-      for (const _ of ["once", "again"]) await api.post(`/conversations/${conversation}/recording/pause`);
+      const setPaused = (is_paused) => api.patch(`/conversations/${conversation}/recording`, { is_paused });
+      await setPaused(true);
+      await setPaused(true);
       assert.equal(await status(), "paused");
       await hearEachOther(ana, rosa);
       await hearEachOther(ana, rosa);
-      await api.post(`/conversations/${conversation}/recording/resume`);
+      await setPaused(false);
       assert.equal(await status(), "recording");
     }
     assert.equal(await hasSilenceAfter(hold), true);
@@ -256,7 +258,7 @@ describe("recording", needsPhones(), () => {
     const { id } = await own.lastCall();
     const transcript = await (await own.admin.download("transcript", { conversation: id })).text();
     assert.match(transcript, new RegExp(`recording.paused.*${api.name}|${api.name} paused`));
-    assert.equal((await api.send("POST", `/conversations/${id}/recording/pause`)).status, 409);
+    assert.equal((await api.send("PATCH", `/conversations/${id}/recording`, { is_paused: true })).status, 409);
   });
 
   it("stops in a queue that is not recorded", async () => {

@@ -11,10 +11,18 @@ import { browserPhone } from "../harness/voice/browser-phone.js";
 import { PATIENT, portsOf, ringing, voiceLine } from "../harness/voice/company.js";
 import { addInterface, launchPeer, needsPhones, ownPorts } from "../harness/voice/namespace.js";
 import { phone } from "../harness/voice/phones.js";
-import { homeBehindFirewall, NAT_ADDRESS, networkBehindNat, RELAY_ADDRESS, SIP_ADDRESS } from "../harness/voice/remote-networks.js";
+import {
+  homeBehindFirewall,
+  NAT_ADDRESS,
+  networkBehindNat,
+  RELAY_ADDRESS,
+  SIP_ADDRESS,
+} from "../harness/voice/remote-networks.js";
 
 const SECRET = "the secret of the relay";
-const needsRelay = { skip: needsBrowser.skip || (!(onPath("turnserver") && onPath("nft")) && "the relay and the NAT need `./test voice`") };
+const needsRelay = {
+  skip: needsBrowser.skip || (!(onPath("turnserver") && onPath("nft")) && "the relay and the NAT need `./test voice`"),
+};
 
 async function startRelay(mediaAddress) {
   const home = folder();
@@ -40,7 +48,14 @@ describe("an agent behind a strict firewall", needsPhones(), () => {
     const mediaAddress = addInterface();
     const relay = ["--turn-servers", `turns:${RELAY_ADDRESS}:443`, "--turn-secret-file", secretFile];
     const network = await networkBehindNat();
-    const trunk = ["--sip-listen", SIP_ADDRESS, "--webhook-networks", NAT_ADDRESS, "--media-latch-networks", NAT_ADDRESS];
+    const trunk = [
+      "--sip-listen",
+      SIP_ADDRESS,
+      "--webhook-networks",
+      NAT_ADDRESS,
+      "--media-latch-networks",
+      NAT_ADDRESS,
+    ];
     const server = await serve({ args: [...trunk, "--media-address", mediaAddress, ...relay] });
     const firm = await company(await setUp(server.web, await server.link()), PATIENT);
     const port = ownPorts();

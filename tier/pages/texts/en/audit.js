@@ -150,6 +150,7 @@ export const staff = {
   "audit_action.Supervisor/Reprioritise": "Changed a conversation’s priority",
   "audit_action.calls/download-trace": "Downloaded a call’s SIP trace",
   "audit_action.calls/test": "Made a test call",
+  "audit_action.recordings/update": "Paused or resumed a recording",
   "audit_action.recordings/pause": "Paused a recording",
   "audit_action.recordings/resume": "Resumed a recording",
   "audit_action.recordings/play": "Played a recording",

@@ -151,6 +151,7 @@ export const staff = {
   "audit_action.Supervisor/Reprioritise": "Cambió la prioridad de una conversación",
   "audit_action.calls/download-trace": "Descargó la traza SIP de una llamada",
   "audit_action.calls/test": "Hizo una llamada de prueba",
+  "audit_action.recordings/update": "Pausó o reanudó una grabación",
   "audit_action.recordings/pause": "Pausó una grabación",
   "audit_action.recordings/resume": "Reanudó una grabación",
   "audit_action.recordings/play": "Reprodujo una grabación",

@@ -96,7 +96,15 @@ function record(home, measure) {
  */
 export async function phone(
   number,
-  { answers = false, name = "", hasOnlyOpus = false, encryption = "", says, keyMode = "rtpevent", network = LOOPBACK } = {},
+  {
+    answers = false,
+    name = "",
+    hasOnlyOpus = false,
+    encryption = "",
+    says,
+    keyMode = "rtpevent",
+    network = LOOPBACK,
+  } = {},
 ) {
   const [home, port, pitch] = [folder(), ownPorts(4 + SOUND_PORTS), PITCHES[phones++ % PITCHES.length]];
   const account = `<sip:${number}@${PBX.address}>;auth_pass=${PBX.password};regint=${network === LOOPBACK ? 3600 : 0};dtmfmode=${keyMode}${encryption && `;mediaenc=${encryption}`}`;
@@ -118,14 +126,18 @@ export async function phone(
     CALL_ESTABLISHED: "talking",
     CALL_CLOSED: "ended",
   };
-  const command = await control(network.controlAddress, port + 2, ({ type, id, peeruri, peerdisplayname, param, rtcp_stats }) => {
-    if (type === "CALL_RTCP") reports.push(rtcp_stats);
-    if (type === "CALL_DTMF_START") keys.push(param);
-    if (!STATES[type]) return;
-    if (!calls.some((call) => call.id === id)) calls.push({ id, peer: peeruri, name: peerdisplayname });
-    const call = calls.find((one) => one.id === id);
-    Object.assign(call, { state: STATES[type], end: type === "CALL_CLOSED" ? param : undefined });
-  });
+  const command = await control(
+    network.controlAddress,
+    port + 2,
+    ({ type, id, peeruri, peerdisplayname, param, rtcp_stats }) => {
+      if (type === "CALL_RTCP") reports.push(rtcp_stats);
+      if (type === "CALL_DTMF_START") keys.push(param);
+      if (!STATES[type]) return;
+      if (!calls.some((call) => call.id === id)) calls.push({ id, peer: peeruri, name: peerdisplayname });
+      const call = calls.find((one) => one.id === id);
+      Object.assign(call, { state: STATES[type], end: type === "CALL_CLOSED" ? param : undefined });
+    },
+  );
   const lastLines = () => program.output.replace(STATUS_LINES, "").slice(-6000);
   const fail = (what) => assert.fail(`${number} ${what}: ${JSON.stringify(calls)}\n${lastLines()}`);
   const reaches = (state) =>

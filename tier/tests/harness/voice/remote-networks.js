@@ -29,9 +29,10 @@ async function remoteNetwork(link, ownAddresses, address) {
   const ipThere = (command) => run("ip", ...command.split(" "));
   ip(`link add ${link} type veth peer name outside netns ${holder.child.pid}`);
   ip(`link set ${link} up`);
-  for (const command of ["link set lo up", `address add ${address}/24 dev outside`, "link set outside up"]) ipThere(command);
+  for (const command of ["link set lo up", `address add ${address}/24 dev outside`, "link set outside up"])
+    ipThere(command);
   // A firewall's rule also stops the question for our hardware address.
-  const [{ address: hardware }] = JSON.parse(spawnSync("ip", ["-json", "link", "show", link]).stdout);
+  const [{ address: hardware }] = JSON.parse(spawnSync("ip", ["-json", "link", "show", "dev", link]).stdout);
   for (const own of ownAddresses) {
     ip(`address add ${own}/32 dev ${link}`);
     ipThere(`neighbour add ${own} lladdr ${hardware} dev outside`);

@@ -168,12 +168,9 @@ pub(super) static OPERATIONS: &[Operation] = operations! {
         get_recording_audio: Get "/conversations/{conversation_id}/recordings/{recording_id}/audio" 200,
             "Download a recording as a WAV file",
             AllOf(&[ViewConversations, PlayRecordings]), EachReading("download/recording") => recordings::audio;
-        pause_recording: Post "/conversations/{conversation_id}/recording/pause" 204,
-            "Pause a call's recording, and wait until nothing is recorded",
-            CHANGE_CONVERSATIONS, Always("recordings/pause", &[]) => recordings::pause;
-        resume_recording: Post "/conversations/{conversation_id}/recording/resume" 204,
-            "Resume a call's recording",
-            CHANGE_CONVERSATIONS, Always("recordings/resume", &[]) => recordings::resume;
+        update_recording: Patch "/conversations/{conversation_id}/recording" 204,
+            "Pause or resume a live call's recording, and wait until that has taken effect",
+            CHANGE_CONVERSATIONS, Always("recordings/update", &["is_paused"]) => recordings::update;
     }
     "Cases" {
         list_cases: Get "/cases" 200, "List cases",

@@ -116,7 +116,8 @@ impl Call {
 #[tokio::test]
 async fn missing_audio_has_a_cause_and_ends_no_call() {
     let stranger = UdpSocket::bind("127.0.0.1:0").unwrap();
-    let cases: [(MissingAudio, &dyn Fn(&mut Call)); 5] = [
+    type Happening<'a> = &'a dyn Fn(&mut Call);
+    let cases: [(MissingAudio, Happening<'_>); 5] = [
         (MissingAudio::NeverArrived, &|_| {}),
         (MissingAudio::Stopped, &|call| call.send(&call.phones[0], 0, 1)),
         (MissingAudio::Pause, &|call| call.send(&call.phones[0], 13, 1)),

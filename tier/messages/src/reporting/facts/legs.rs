@@ -9,7 +9,7 @@ use crate::reporting::requirements::Requirements;
 use crate::sql::Json;
 use crate::thread_cache::access as thread_cache;
 use crate::thread_cache::state::{ConversationState, Totals};
-use crate::voice::call_record::AudioQuality;
+use crate::voice::call_row::AudioQuality;
 use crate::{ConversationId, Result, Tx, Write};
 use channels::Channel;
 use std::collections::BTreeSet;

@@ -4,7 +4,7 @@ use super::conversations::{changeable, readable};
 use crate::call::Call;
 use crate::operation::{Download, NoContent};
 use crate::paging::{Page, Paging, Unfiltered};
-use crate::values::{NoInput, Time, choices, outputs};
+use crate::values::{NoInput, Time, choices, inputs, outputs};
 use messages::base::signals::Topic;
 use messages::voice::calls;
 use messages::voice::recordings::live::{self, Requester, Status};
@@ -21,6 +21,13 @@ const CONFIRMATION_MAX: Duration = Duration::from_secs(10);
 choices! {
     /// `open`: it is still being stored. `finished`: it can be downloaded. `expired`, `deleted`: its audio is gone.
     enum RecordingState { Open, Finished, Expired, Deleted }
+}
+
+inputs! {
+    pub(crate) struct RecordingChanges {
+        /// Both channels are silent during a pause.
+        is_paused: bool,
+    }
 }
 
 outputs! {
@@ -73,16 +80,11 @@ pub(crate) async fn audio(call: &Call, _: NoInput) -> Result<Download> {
     Ok(Download(download::bytes(&call.caller, &reader, &recording, whole).await?))
 }
 
-pub(crate) async fn pause(call: &Call, _: NoInput) -> Result<NoContent> {
-    set_paused(call, true).await
-}
-
-pub(crate) async fn resume(call: &Call, _: NoInput) -> Result<NoContent> {
-    set_paused(call, false).await
-}
-
 /// A payment system asks for the card number when this succeeds, so it waits for the media server.
-async fn set_paused(call: &Call, is_paused: bool) -> Result<NoContent> {
+pub(crate) async fn update(
+    call: &Call,
+    RecordingChanges { is_paused }: RecordingChanges,
+) -> Result<NoContent> {
     let conversation = changeable(call).await?;
     let tx = call.store().begin().await?;
     live::request_pause(&tx, &conversation.id, Requester::ApiKey(&call.caller.user.name), is_paused).await?;
