@@ -11,7 +11,7 @@ import { addPicture } from "../knowledge/library.js";
 import { apiClient, companyWithData, newKey } from "./rest-api.js";
 
 /** The operations with ids in their paths whose body has required fields. */
-const BODIES = { create_message: { kind: "note", text: "Hello" } };
+const BODIES = { create_message: { kind: "note", text: "Hello" }, update_recording: { is_paused: true } };
 /** Contacts and companies belong to the account, articles to the workspace, and a replay to its key. */
 const OF_NO_TEAM = /^\/(contacts|companies|configuration|article)/;
 
@@ -145,6 +145,8 @@ describe("each operation", () => {
   it("succeeds with the rights and the right ids", async () => {
     const isDeletion = ({ method }) => method === "DELETE";
     for (const operation of withIds().sort((one, other) => isDeletion(one) - isDeletion(other))) {
+      // It needs a live call, which voice/recording.test.js has.
+      if (operation.operationId === "update_recording") continue;
       const { status, text } = await attempt(firm.api, operation);
       assert.ok(status < 300 && operation.responses[status], `${operation.operationId}: ${text}`);
     }

@@ -73,9 +73,11 @@ describe(`a random day, SEED=${SEED}`, needsPostgres, () => {
     const shown = results.flatMap(({ answer }) => answer.measures.filter((_, column) => answer.totals[column] > 0));
     const zeros = names.filter((name) => !shown.includes(name));
     const ofCarriedCalls = ["calls", "talk_ms", "talk_mean_ms", "hold_mean_ms"];
+    const ofSide = (side) => [`${side}_loss`, `${side}_jitter`, `${side}_round_trip`];
+    const ofAudio = ["calls_without_audio", ...ofSide("customer"), ...ofSide("agent")];
     const ofLaterDays = ["cases_reopened", "reopen_rate", "sla_missed"];
     // No break here lasts a minute: organisation/statuses.test.js has an overrun.
-    const expected = ["uncertain", ...ofCarriedCalls, "overrun_ms", ...ofLaterDays];
+    const expected = ["uncertain", ...ofCarriedCalls, ...ofAudio, "overrun_ms", ...ofLaterDays];
     assert.deepEqual(zeros, expected, "the day must have something for each measure");
     const cells = results.reduce((sum, { answer }) => sum + (answer.rows.length + 1) * answer.measures.length, 0);
     t.diagnostic(`${visits.length} conversations, ${centre.events.length} events, ${cells} figures`);
