@@ -3,19 +3,26 @@
 import { h } from "../lib/dom.js";
 import { isolated, number, t, word } from "../lib/text.js";
 
-/** With one decimal, since a loss of 1 % can be heard. @param {number} part @param {number} whole */
-const percent = (part, whole) => number(Math.round((1000 * part) / whole) / 10);
+/** From these values on, people notice it. */
+const NOTICED = { loss: 1, jitter: 30, roundTrip: 300 };
+
+/** With one decimal. @param {number | null} part @param {number} whole */
+const percent = (part, whole) => (part === null || whole === 0 ? null : Math.round((1000 * part) / whole) / 10);
+
+/** @param {TextKey} text @param {number | null} value @param {number} noticedFrom */
+const line = (text, value, noticedFrom) =>
+  value !== null && h("div", value >= noticedFrom ? "bad" : {}, t(text, { value: number(value) }));
 
 /** @param {Api.CallAudioQuality} side */
 function figures({ received, lost, sent, sent_lost, jitter_ms, round_trip_ms, problem }) {
   const lines = [
-    received > 0 && t("audio_loss_from", { percent: percent(lost, received + lost) }),
-    sent_lost !== null && sent > 0 && t("audio_loss_towards", { percent: percent(sent_lost, sent) }),
-    jitter_ms !== null && t("audio_jitter", { ms: jitter_ms }),
-    round_trip_ms !== null && t("audio_round_trip", { ms: round_trip_ms }),
-  ].filter(Boolean);
-  const warning = problem && h("div", "bad", word("audio_problem", problem));
-  return (warning || lines.length > 0) && [warning, lines.map((line) => h("div", {}, line))];
+    problem && h("div", "bad", word("audio_problem", problem)),
+    line("audio_loss_from", percent(lost, received + lost), NOTICED.loss),
+    line("audio_loss_towards", percent(sent_lost, sent), NOTICED.loss),
+    line("audio_jitter", jitter_ms, NOTICED.jitter),
+    line("audio_round_trip", round_trip_ms, NOTICED.roundTrip),
+  ];
+  return lines.some(Boolean) && lines;
 }
 
 /** @param {Summary} summary @returns {[string, Child][]} */

@@ -59,8 +59,10 @@ impl Dialable {
 /// The reason why a number may not be dialled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Forbidden {
-    /// No prefix allows it, or it leads back to the line.
+    /// No prefix allows it.
     NotAllowed,
+    /// It leads back to the line.
+    OwnNumber,
     /// It starts with a barred prefix.
     Barred,
     /// It is billed at a premium rate, and no prefix names its range.
@@ -79,6 +81,11 @@ impl Forbidden {
             Self::NotAllowed => wording!(
                 "forbidden_number",
                 "this line may not dial {number}: ask an administrator to allow its prefix",
+                number
+            ),
+            Self::OwnNumber => wording!(
+                "own_number",
+                "this line may not dial {number}, which is one of its own: use another number",
                 number
             ),
             Self::Barred => wording!(
@@ -113,8 +120,8 @@ impl Settings {
             if chosen_by != ChosenBy::Agent || !self.prefixes.iter().any(|prefix| prefix == number) {
                 return Err(Forbidden::Emergency);
             }
-        } else if self.is_own(number) {
-            return Err(Forbidden::NotAllowed);
+        } else if !number.is_empty() && self.is_own(number) {
+            return Err(Forbidden::OwnNumber);
         } else if number.starts_with('+') {
             self.check_outside(number, chosen_by)?;
         } else {

@@ -155,12 +155,12 @@ fn a_number_without_its_plus_is_national_only_if_it_is_written_so() {
 #[test]
 fn the_guard_refuses_what_no_prefix_names() {
     use ChosenBy::{Agent, Caller, Setting};
-    use Forbidden::{Barred, Emergency, NotAllowed, OtherCountry, PremiumRate};
+    use Forbidden::{Barred, Emergency, NotAllowed, OtherCountry, OwnNumber, PremiumRate};
     for (prefixes, number, chosen_by, refusal) in [
         ("+34", "+34600111222", Caller, None),
         ("+34", "+442079460142", Agent, Some(NotAllowed)),
-        ("+34", "+34910000000", Agent, Some(NotAllowed)),
-        ("+34", "+34910000001", Agent, Some(NotAllowed)),
+        ("+34", "+34910000000", Agent, Some(OwnNumber)),
+        ("+34", "+34910000001", Agent, Some(OwnNumber)),
         ("+34", "+34803123456", Agent, Some(PremiumRate)),
         ("+34", "+3480312345678", Setting, Some(PremiumRate)),
         ("+34", "+34905123456", Agent, Some(PremiumRate)),

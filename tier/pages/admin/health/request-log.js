@@ -11,7 +11,10 @@ const DOWNLOAD_MS = 60_000;
 export const exactTime = new Intl.DateTimeFormat(locale, { dateStyle: "short", timeStyle: "medium" }).format;
 
 /** @param {Api.LoggedRequest} exchange */
-const identifiers = ({ trace }) => [h("div", {}, codesOf(trace) || "–"), h("small", {}, trace?.request_id)];
+const identifiers = ({ trace }) => [
+  h("div", {}, codesOf(trace) || (!trace?.request_id && "–")),
+  h("small", {}, trace?.request_id),
+];
 
 /**
  * @param {Api.LoggedRequest[]} log newest first
@@ -27,7 +30,7 @@ export function requestLog(log, words, more) {
     if (!cause) return t("succeeded");
     const isNewest = rows.find((one) => one.cause === cause) === exchange;
     return [
-      h("div", {}, words.cause(cause)),
+      h("div", "bad", words.cause(cause)),
       !codesOf(exchange.trace).includes(detail) && h("small", { lang: "en" }, detail),
       isNewest && h("small", {}, words.remedy(cause)),
     ];

@@ -6,7 +6,7 @@ const PATTERNS = {
   volume: /^(arrived|conversations|answered|abandoned|short_abandons|overflowed|transferred|open|uncertain)$/,
   service: /^(in_time|service_|abandon|wait_|answer_)/,
   handling: /^(handl|shared_handling|wrap_up)/,
-  calls: /^(calls|talk_|hold_)/,
+  calls: /^(calls|talk_|hold_)|_(loss|jitter|round_trip)$/,
   replies: /reply|^resolution_/,
   offers: /^(offers|accept|declined|missed)/,
   agent_time: /^(presence_|busy_|idle_|paid_|productive_|overrun_|occupancy|concurrency|load)/,

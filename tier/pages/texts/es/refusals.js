@@ -219,6 +219,7 @@ export const refusals = {
   call_unanswered: "El cliente aún no ha contestado. Espera o cuelga.",
   exchange_away: "No hay conexión con la centralita telefónica. Vuelve a intentarlo o avisa a un administrador.",
   forbidden_number: "Esta línea no puede marcar el {number}. Pide a un administrador que permita su prefijo.",
+  own_number: "Esta línea no puede marcar el {number}, que es uno de sus propios números. Usa otro número.",
   barred_number:
     "Esta línea no puede marcar el {number}, porque un administrador ha bloqueado su prefijo. Usa otro número.",
   premium_number:
