@@ -7653,7 +7653,7 @@ waveform: Array<Array<number>>, transcript: RecordingTranscriptState,
 /**
  * Why the transcript is delayed or has failed.
  */
-failure: BotFailure | null, may_transcribe: boolean, };
+failure: BotFailure | null, may_transcribe: boolean, may_read_transcript: boolean, };
 
 type RecoveryCodes = {
 /**
@@ -8746,7 +8746,7 @@ label: string, };
 /**
  * Something that a role allows.
  */
-type Right = "desk.use" | "contacts.search" | "contacts.edit" | "contacts.view" | "contacts.manage" | "reports.view_own" | "reports.share" | "live.view" | "conversations.view" | "conversations.export" | "conversations.manage" | "calls.monitor" | "recordings.play" | "agents.manage" | "reports.view" | "people.view" | "quality.review" | "quality.decide_appeals" | "planning.view" | "planning.manage" | "set_aside.manage" | "people.manage" | "teams.manage" | "routing.manage" | "touchpoints.manage" | "flows.manage" | "templates.manage" | "knowledge.write" | "knowledge.publish" | "knowledge.manage" | "automations.manage" | "reports.manage" | "settings.manage" | "quality.manage" | "cases.import" | "api_keys.manage" | "customer_data.manage" | "roles.manage" | "sign_in.manage" | "people.provision" | "audit_log.view" | "account.manage";
+type Right = "desk.use" | "contacts.search" | "contacts.edit" | "contacts.view" | "contacts.manage" | "reports.view_own" | "reports.share" | "live.view" | "conversations.view" | "conversations.export" | "conversations.manage" | "calls.monitor" | "recordings.play" | "recordings.read_transcripts" | "agents.manage" | "reports.view" | "people.view" | "quality.review" | "quality.decide_appeals" | "planning.view" | "planning.manage" | "set_aside.manage" | "people.manage" | "teams.manage" | "routing.manage" | "touchpoints.manage" | "flows.manage" | "templates.manage" | "knowledge.write" | "knowledge.publish" | "knowledge.manage" | "automations.manage" | "reports.manage" | "settings.manage" | "quality.manage" | "cases.import" | "api_keys.manage" | "customer_data.manage" | "roles.manage" | "sign_in.manage" | "people.provision" | "audit_log.view" | "account.manage";
 
 /**
  * The narrowest scope for which a right can be held. In a narrower one it has no effect.

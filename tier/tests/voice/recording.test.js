@@ -7,7 +7,7 @@ import { after, afterEach, before, describe, it } from "node:test";
 import { assertAccessible, button, closePages, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
 import { eventually } from "../harness/browser/eventually.js";
 import { openHistory } from "../harness/browser/navigation.js";
-import { company, setUp } from "../harness/company.js";
+import { company, setUp, socket } from "../harness/company.js";
 import { assignment } from "../harness/organisation.js";
 import { cleanUp, folder, freeAddress, run, serve, succeed, until } from "../harness/processes.js";
 import { QUESTIONS } from "../harness/reports/quality-reviews.js";
@@ -204,6 +204,43 @@ describe("recording", needsPhones(), () => {
     await firm.settle();
     assert.deepEqual(await found("zanzibar"), [first.id]);
     assert.deepEqual(effects(), before);
+  });
+
+  it("shows the transcript only to its agent, and to those who have its right", async () => {
+    const conversation = first.id;
+    const scorecard = await admin.call("quality/scorecards/save", {
+      scorecard: { name: "Calls", questions: QUESTIONS },
+    });
+    const review = await admin.call("quality/reviews/add", { conversation, scorecard: scorecard.id });
+    const ways = {
+      desk: (reader) =>
+        new Promise((resolve) => {
+          const watch = () => [{ type: "watch", tag: 0, conversation }];
+          const url = `${server.web}/api/socket?domain=${firm.domain}`;
+          socket(url, { cookie: reader.cookie }, watch, ({ type, messages }) => type === "thread" && resolve(messages));
+        }),
+      case: (reader) => reader.call("cases/messages", { conversation }),
+      review: (reader) => reader.call("quality/reviews/messages", { id: review.id }),
+      download: async (reader) => (await reader.download("transcript", { conversation })).text(),
+      api: (_, api) => api.all(`/conversations/${conversation}/messages`),
+      async search(reader) {
+        const { rows } = await reader.call("conversations/history", { filter: { search: "zanzibar" } });
+        return rows.map(() => "Zanzibar");
+      },
+    };
+    for (const rights of [[], ["recordings.read_transcripts"]]) {
+      const role = assignment(
+        await firm.role(["conversations.view", "quality.review", ...rights]),
+        "domains",
+        firm.domain,
+      );
+      const [reader, api] = [await firm.person("Tess", role), await newKey(server.web, firm, role)];
+      for (const [name, read] of Object.entries(ways))
+        assert.equal(JSON.stringify(await read(reader, api)).includes("Zanzibar"), rights.length > 0, name);
+      assert.equal((await firm.recordingOf(first, reader)).may_read_transcript, rights.length > 0);
+    }
+    assert.match(await ways.download(firm.ana), /Zanzibar/);
+    assert.equal((await firm.ana.call("conversations/own-history", { filter: { search: "zanzibar" } })).rows.length, 1);
   });
 
   it("records outgoing calls only if they are chosen", async () => {

@@ -2,7 +2,7 @@
 
 use messages::content::message::{self, Author, Kind, Mark, Message, View};
 use messages::conversations::threads::Thread;
-use messages::{ConversationId, Db, Result};
+use messages::{Db, Result};
 use std::collections::VecDeque;
 
 /// About 3,000 tokens, which fits the context of a small local model.
@@ -49,9 +49,9 @@ pub struct Transcript {
 
 impl Transcript {
     /// Reads a conversation.
-    pub async fn read(db: &Db, thread: &Thread, id: &ConversationId, recipient: Recipient) -> Result<Self> {
+    pub async fn read(db: &Db, thread: &Thread, view: View<'_>, recipient: Recipient) -> Result<Self> {
         let mut transcript = Self::default();
-        let mut page = message::after(db, thread, View::Staff(id), 0).await?;
+        let mut page = message::after(db, thread, view, 0).await?;
         while let Some(last) = page.last() {
             for message in &page {
                 match speaker(message) {
@@ -60,7 +60,7 @@ impl Transcript {
                     Some(speaker) => transcript.add(speaker, message),
                 }
             }
-            page = message::after(db, thread, View::Staff(id), last.head.number).await?;
+            page = message::after(db, thread, view, last.head.number).await?;
         }
         Ok(transcript)
     }

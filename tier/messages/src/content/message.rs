@@ -263,6 +263,8 @@ pub enum View<'a> {
     Customer,
     /// Everything of the conversation with this id.
     Staff(&'a ConversationId),
+    /// The same, but the lines of a call's transcript have no text.
+    WithoutTranscript(&'a ConversationId),
     /// Everything, for jobs.
     All,
 }
@@ -295,7 +297,9 @@ impl View<'_> {
     fn shows(self, head: &Head) -> bool {
         match self {
             Self::Customer => matches!(head.kind, Kind::Text | Kind::Earlier | Kind::Notice),
-            Self::Staff(conversation) => head.conversation == *conversation,
+            Self::Staff(conversation) | Self::WithoutTranscript(conversation) => {
+                head.conversation == *conversation
+            }
             Self::All => true,
         }
     }
@@ -307,16 +311,25 @@ fn open_cached<'a>(
     view: View<'_>,
     stored: impl Iterator<Item = &'a StoredMessage>,
 ) -> Result<Vec<Message>> {
-    open_all(db, thread, stored.filter(|message| view.shows(&message.head)).take(PAGE).cloned().collect())
+    open_all(
+        db,
+        thread,
+        view,
+        stored.filter(|message| view.shows(&message.head)).take(PAGE).cloned().collect(),
+    )
 }
 
-fn open_all(db: &Db, thread: &Thread, stored: Vec<StoredMessage>) -> Result<Vec<Message>> {
+fn open_all(db: &Db, thread: &Thread, view: View<'_>, stored: Vec<StoredMessage>) -> Result<Vec<Message>> {
     if stored.is_empty() {
         return Ok(Vec::new());
     }
     let key = thread.key(db)?;
     let open = |StoredMessage { head, body, delivery }| {
-        let body = Body::open(&key, &thread.id, head.number, body)?;
+        let mut body = Body::open(&key, &thread.id, head.number, body)?;
+        let is_of_call = body.transcript.is_some_and(|line| !line.is_voicemail);
+        if is_of_call && matches!(view, View::WithoutTranscript(_)) {
+            body.text.clear();
+        }
         let is_shown =
             |delivery: &Delivery| head.author == Author::Customer || delivery.state != State::Received;
         let delivery = delivery.map(|stored| delivery_status::decrypted(&key, stored)).filter(is_shown);
@@ -339,7 +352,9 @@ async fn select(
     );
     match view {
         View::Customer => select.push("AND kind IN ('text', 'earlier', 'notice')", args![]),
-        View::Staff(conversation) => select.push("AND conversation = ?", args![conversation]),
+        View::Staff(conversation) | View::WithoutTranscript(conversation) => {
+            select.push("AND conversation = ?", args![conversation])
+        }
         View::All => {}
     }
     let rows: Vec<(Head, Vec<u8>)> =
@@ -352,7 +367,7 @@ async fn select(
     };
     let stored =
         |(head, body): (Head, Vec<u8>)| StoredMessage { delivery: states.remove(&head.number), head, body };
-    open_all(db, thread, rows.into_iter().map(stored).collect())
+    open_all(db, thread, view, rows.into_iter().map(stored).collect())
 }
 
 /// Moves each late message of the customer before the first that was written after it.

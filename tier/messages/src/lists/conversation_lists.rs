@@ -114,6 +114,9 @@ pub struct Filter {
     /// Whether the reader must not learn of the messages' words.
     #[serde(skip)]
     pub subjects_only: bool,
+    /// Whether the reader may read the transcript of every call in the list.
+    #[serde(skip)]
+    pub searches_transcripts: bool,
     /// A tag.
     pub tag: String,
     /// Whether only those count whose customer waits for a reply.
@@ -173,7 +176,10 @@ async fn search(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<Opti
         }
     };
     match store.one(sql, args![id]).await? {
-        Some(account) => Search::read(store, account, &filter.search, filter.subjects_only).await,
+        Some(account) => {
+            Search::read(store, account, &filter.search, filter.subjects_only, filter.searches_transcripts)
+                .await
+        }
         None => Ok(None),
     }
 }

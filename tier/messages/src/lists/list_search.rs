@@ -28,6 +28,8 @@ pub(crate) struct Search {
     account: String,
     readings: Vec<Reading>,
     words: Query,
+    /// Otherwise a call with a transcript is not found by words, since the index does not know which were spoken.
+    searches_transcripts: bool,
     /// The conversations that are known to have the words.
     matches: BTreeSet<ConversationId>,
     /// Those of the case whose number it is.
@@ -43,6 +45,7 @@ impl Search {
         account: String,
         text: &str,
         subjects_only: bool,
+        searches_transcripts: bool,
     ) -> Result<Option<Self>> {
         let readings = Reading::all(text)?;
         if readings.is_empty() {
@@ -57,7 +60,16 @@ impl Search {
         {
             numbered = store.all(locking::CONVERSATION_IDS, args![case.id]).await?;
         }
-        let mut search = Self { dialect, account, readings, words, matches, numbered, is_narrow: false };
+        let mut search = Self {
+            dialect,
+            account,
+            readings,
+            words,
+            searches_transcripts,
+            matches,
+            numbered,
+            is_narrow: false,
+        };
         let mut count = Statement::default();
         count.push("SELECT COUNT(*) FROM (", args![]);
         search.push_contacts(&mut count);
@@ -75,7 +87,7 @@ impl Search {
         let matches = self.words.conversations(store, None, FEW).await?;
         let are_few = matches.len() < FEW as usize;
         if are_few {
-            self.matches = matches;
+            self.matches = self.readable(store, matches).await?;
         }
         Ok(are_few)
     }
@@ -83,9 +95,29 @@ impl Search {
     /// Takes the matches among some conversations, and returns the count of all that it has taken.
     pub(crate) async fn match_among(&mut self, store: &Store, ids: &[ConversationId]) -> Result<usize> {
         if !ids.is_empty() {
-            self.matches.extend(self.words.conversations(store, Some(ids), ids.len() as i64).await?);
+            let matches = self.words.conversations(store, Some(ids), ids.len() as i64).await?;
+            self.matches.extend(self.readable(store, matches).await?);
         }
         Ok(self.matches.len())
+    }
+
+    async fn readable(
+        &self,
+        store: &Store,
+        mut matches: BTreeSet<ConversationId>,
+    ) -> Result<BTreeSet<ConversationId>> {
+        if self.searches_transcripts || matches.is_empty() {
+            return Ok(matches);
+        }
+        let sql = format!(
+            "SELECT conversation FROM recording WHERE conversation {} AND kind = 'call' AND transcribed_samples > 0",
+            store.dialect.is_in("$1")
+        );
+        let ids: Vec<_> = matches.iter().cloned().collect();
+        for transcribed in store.all::<ConversationId>(&sql, vec![Value::array(&ids)]).await? {
+            matches.remove(&transcribed);
+        }
+        Ok(matches)
     }
 
     fn push_contacts(&self, select: &mut Statement) {

@@ -68,6 +68,8 @@ rights! {
         MonitorCalls = "calls.monitor",
         /// Play the recordings of other people's calls.
         PlayRecordings = "recordings.play",
+        /// Read and search the transcripts of other people's calls.
+        ReadTranscripts = "recordings.read_transcripts",
         /// Set agents' statuses, move agents between queues, and pause queues.
         ManageAgents = "agents.manage",
         /// See the reports of other people's work.

@@ -66,6 +66,7 @@ impl BuiltInRole {
                 ViewPlanning,
                 MonitorCalls,
                 PlayRecordings,
+                ReadTranscripts,
                 ManageSetAside,
             ],
             Self::Administrator => Right::ALL,
@@ -81,17 +82,24 @@ impl BuiltInRole {
                 DecideAppeals,
                 MonitorCalls,
                 PlayRecordings,
+                ReadTranscripts,
             ],
             Self::Planner => &[Share, ViewLive, ViewReports, ViewPeople, ViewPlanning, ManagePlanning],
             Self::Author => &[ManageFlows, ManageTemplates, WriteArticles, PublishArticles],
-            Self::Reviewer => {
-                &[SearchContacts, ViewConversations, ViewReports, ReviewQuality, PlayRecordings]
-            }
+            Self::Reviewer => &[
+                SearchContacts,
+                ViewConversations,
+                ViewReports,
+                ReviewQuality,
+                PlayRecordings,
+                ReadTranscripts,
+            ],
             Self::ReadOnly => &[
                 SearchContacts,
                 ViewContacts,
                 ViewLive,
                 ViewConversations,
+                ReadTranscripts,
                 ViewReports,
                 ViewPeople,
                 ViewPlanning,

@@ -14,6 +14,7 @@ export const RIGHT_GROUPS = {
     "conversations.export",
     "calls.monitor",
     "recordings.play",
+    "recordings.read_transcripts",
     "agents.manage",
     "set_aside.manage",
   ],

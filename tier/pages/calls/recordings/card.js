@@ -21,7 +21,7 @@ export class RecordingCard {
   /** By the numbers of their messages. @type {Map<number, {startMs: number, link: HTMLButtonElement}>} */
   #lines = new Map();
   #timer = 0;
-  #isDeleted = false;
+  #hidesLines = false;
   #which;
 
   /** @param {string} conversation @param {Api.RecordingKind} kind */
@@ -60,7 +60,7 @@ export class RecordingCard {
   /** @param {HTMLButtonElement} link */
   #showLine(link) {
     link.disabled = !this.#player;
-    link.closest(".message")?.toggleAttribute("hidden", this.#isDeleted);
+    link.closest(".message")?.toggleAttribute("hidden", this.#hidesLines);
   }
 
   /** @param {number} ms */
@@ -74,13 +74,14 @@ export class RecordingCard {
   #show(recording, failure) {
     const href = recording.url && url(recording.url);
     const download = () => h("a", { href, download: true }).click();
-    this.#isDeleted = recording.state === "deleted";
+    const isDeleted = recording.state === "deleted";
+    this.#hidesLines = isDeleted || !recording.may_read_transcript;
     patch(
       this.#heading,
       h("strong", {}, word("recording_kind", recording.kind)),
       recording.may_transcribe && button(t("transcript_make"), () => this.#transcribe()),
       href && iconButton("download", t("recording_download"), download),
-      has("customer_data.manage") && !this.#isDeleted && iconButton("bin", t("recording_delete"), () => this.#delete()),
+      has("customer_data.manage") && !isDeleted && iconButton("bin", t("recording_delete"), () => this.#delete()),
     );
     patch(
       this.#notes,
@@ -119,7 +120,8 @@ export class RecordingCard {
 }
 
 /** @param {Api.RecordingView} recording @param {string} failure */
-function transcriptNote({ transcript, state }, failure) {
+function transcriptNote({ transcript, state, may_read_transcript }, failure) {
+  if (!may_read_transcript) return transcript && state !== "deleted" && h("p", {}, t("transcript_forbidden"));
   if (transcript === "failed") return h("p", "bad", `${t("transcript_failed")} ${failure}`);
   if (transcript === "pending" && failure) return h("p", "warm", `${t("transcript_delayed")} ${failure}`);
   if (transcript === "pending") return h("p", {}, t("transcript_pending"));

@@ -107,6 +107,8 @@ pub struct Visibility {
     pub user: String,
     /// Whether a search must leave out the words of messages.
     pub subjects_only: bool,
+    /// Whether the user may read the transcript of every call.
+    pub searches_transcripts: bool,
 }
 
 impl Visibility {
@@ -342,7 +344,9 @@ async fn push_search(store: &Store, select: &mut Statement, user: &Visibility, t
     }
     select.push("AND k.id IN (SELECT id FROM support_case", args![]);
     select.push("WHERE domain = ? AND external_id = ? AND external_id <> ''", args![user.domain, text]);
-    if let Some(mut search) = Search::read(store, user.account.clone(), text, user.subjects_only).await? {
+    if let Some(mut search) =
+        Search::read(store, user.account.clone(), text, user.subjects_only, user.searches_transcripts).await?
+    {
         let is_complete = search.is_narrow && search.match_all(store, true).await?;
         if !is_complete && list_search::case_number(text).is_none() {
             return Err(Error::invalid(wording!(

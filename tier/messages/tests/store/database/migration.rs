@@ -5,6 +5,7 @@ use crate::inbox::{wait, whole};
 use messages::accounts::domains::{EVENTS, Position};
 use messages::conversations::conversation::Stage;
 use messages::lists::conversation_lists::{self, Filter, Scope};
+use messages::organisation::rights::Right;
 use messages::sql::Purpose;
 use messages::{Location, SCHEMA, args, copy, leases};
 
@@ -86,4 +87,25 @@ async fn a_migration_outlasts_a_deadlock_with_a_running_instance() {
     };
     let (store, ()) = tokio::try_join!(source.open_at(&location), go_on).unwrap();
     assert_eq!(store.one("SELECT COUNT(*) FROM job", args![]).await, Ok(Some(4_i64)));
+}
+
+/// No recorded store has such a role, so this runs the migration's last statement again.
+#[tokio::test]
+async fn roles_that_could_read_transcripts_get_their_right() {
+    let script = include_str!("../../../migrations/unreleased/0045-call-audio.sql");
+    let update = &script[script.find("UPDATE custom_role").unwrap()..];
+    let roles = [r#"["conversations.view","live.view"]"#, r#"["quality.review"]"#, r#"["live.view"]"#, "[]"];
+    for shop in shops().await {
+        let tx = shop.store.begin().await.unwrap();
+        for (id, rights) in ["a", "b", "c", "d"].into_iter().zip(roles) {
+            tx.run("INSERT INTO custom_role VALUES ($1, 'other', $1, '', $2)", args![id, rights])
+                .await
+                .unwrap();
+        }
+        tx.run(update, args![]).await.unwrap();
+        tx.commit().await.unwrap();
+        let roles = messages::organisation::roles::list(&shop.store, "other").await.unwrap();
+        let may_read = roles.iter().map(|role| role.rights.contains(&Right::ReadTranscripts));
+        assert!(may_read.eq([true, true, false, false]));
+    }
 }

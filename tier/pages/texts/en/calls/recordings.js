@@ -39,6 +39,7 @@ export const staff = {
   recording_retry: "Try again",
   recording_gap: "Some audio could not be stored, and is missing: {length}.",
   transcript_make: "Transcribe",
+  transcript_forbidden: "You do not have the right to read its transcript.",
   transcript_pending: "The transcript is being made…",
   transcript_delayed: "The transcript is delayed, and will be tried again.",
   transcript_failed: "The transcript has failed.",

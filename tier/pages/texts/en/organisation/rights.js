@@ -67,6 +67,8 @@ export const staff = {
   "about_right.conversations.export": "Download the history of conversations as a file.",
   "right.calls.monitor": "Monitor calls",
   "about_right.calls.monitor": "Listen to other people’s live calls, whisper to their agents, and join them.",
+  "right.recordings.read_transcripts": "Read transcripts",
+  "about_right.recordings.read_transcripts": "Read and search the transcripts of other people’s calls.",
   "right.recordings.play": "Play recordings",
   "about_right.recordings.play": "Play and download the recordings of other people’s calls.",
   "right.agents.manage": "Manage agents",

@@ -41,6 +41,7 @@ export const staff = {
   recording_retry: "Reintentar",
   recording_gap: "Falta parte del audio porque no se pudo guardar: {length}.",
   transcript_make: "Transcribir",
+  transcript_forbidden: "No tienes permiso para leer su transcripción.",
   transcript_pending: "Se está preparando la transcripción…",
   transcript_delayed: "La transcripción se ha retrasado y se volverá a intentar.",
   transcript_failed: "La transcripción ha fallado.",

@@ -71,6 +71,8 @@ export const staff = {
   "right.calls.monitor": "Supervisar llamadas",
   "about_right.calls.monitor":
     "Escuchar las llamadas en curso de otras personas, susurrar a sus agentes y unirse a ellas.",
+  "right.recordings.read_transcripts": "Leer transcripciones",
+  "about_right.recordings.read_transcripts": "Leer y buscar las transcripciones de las llamadas de otras personas.",
   "right.recordings.play": "Reproducir grabaciones",
   "about_right.recordings.play": "Reproducir y descargar las grabaciones de las llamadas de otras personas.",
   "right.agents.manage": "Gestionar agentes",

@@ -6,6 +6,7 @@ use crate::{Problem, Result};
 use messages::accounts::cluster_config;
 use messages::cases::row::{Case, Removal};
 use messages::cases::{actions, locking};
+use messages::content::message::View;
 use messages::conversations::conversation::{Conversation, Stage};
 use messages::conversations::{agent_actions, mentions};
 use messages::customers::contact_access::ContactAccess;
@@ -59,7 +60,24 @@ impl Caller {
 
     /// The same within the area of another right.
     pub fn confine_to(&self, right: Right, filter: Filter) -> Filter {
-        Filter { within: Some(self.area(right)).filter(|area| !area.is_whole), ..filter }
+        let area = self.area(right);
+        let searches_transcripts = self.area(Right::ReadTranscripts).includes(&area);
+        Filter { within: Some(area).filter(|area| !area.is_whole), searches_transcripts, ..filter }
+    }
+
+    /// Whether the user may read the transcript of a call that they may open. Its own agent has heard it anyway.
+    pub fn reads_transcript(&self, conversation: &Conversation) -> bool {
+        let agent = conversation.handler();
+        self.is(agent) || self.area(Right::ReadTranscripts).has_work(&conversation.queue, agent)
+    }
+
+    /// The messages that the user gets of a conversation that they may open.
+    pub fn view_of<'a>(&self, conversation: &'a Conversation) -> View<'a> {
+        if !conversation.is_call || self.reads_transcript(conversation) {
+            View::Staff(&conversation.id)
+        } else {
+            View::WithoutTranscript(&conversation.id)
+        }
     }
 
     /// Refuses a queue, an agent or a live conversation outside the area of a right.

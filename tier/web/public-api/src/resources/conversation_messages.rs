@@ -6,10 +6,11 @@ use crate::operation::{Download, Identified};
 use crate::paging::{Page, Paging, Unfiltered};
 use crate::values::{NoInput, Optional, Time, choices, inputs, non_empty, outputs};
 use messages::base::limits::{self, PAGE};
-use messages::content::message::{self, Author, Draft, Kind, Message as StoredMessage, View};
+use messages::content::message::{self, Author, Draft, Kind, Message as StoredMessage};
 use messages::conversations::agent_actions;
+use messages::conversations::conversation::Conversation;
 use messages::conversations::threads::{self, Thread};
-use messages::{ConversationId, new_id};
+use messages::new_id;
 use web_base::http::{Client, download};
 use web_base::{Problem, Result};
 use web_staff::desk::conversations::{self as pages, StaffMessage};
@@ -111,26 +112,28 @@ impl From<StoredMessage> for Message {
 }
 
 /// The conversation that the path names, and its thread.
-async fn open(call: &Call) -> Result<(ConversationId, Thread)> {
+async fn open(call: &Call) -> Result<(Conversation, Thread)> {
     let conversation = readable(call, call.id()).await?.conversation;
     call.note_reading(&conversation).await?;
     let thread = threads::get(call.store(), &conversation.thread).await?;
-    Ok((conversation.id, thread))
+    Ok((conversation, thread))
 }
 
 pub(crate) async fn list(call: &Call, query: Unfiltered) -> Result<Page<Message>> {
     let paging = Paging::<u32>::of(call, query.limit, query.cursor)?;
-    let (id, thread) = open(call).await?;
+    let (conversation, thread) = open(call).await?;
     let after = paging.after.unwrap_or(0).into();
-    let mut rows = message::after(call.store(), &thread, View::Staff(&id), after).await?;
+    let mut rows = message::after(call.store(), &thread, call.caller.view_of(&conversation), after).await?;
     let may_have_more = rows.len() == PAGE;
     let next = paging.cut(&mut rows, may_have_more, |message| message.head.number as u32);
     Ok(paging.page(rows.into_iter().map(Message::from), next))
 }
 
 pub(crate) async fn read(call: &Call, number: &str) -> Result<Message> {
-    let (id, thread) = open(call).await?;
-    Ok(message::get(call.store(), &thread, View::Staff(&id), message_number(number)?).await?.into())
+    let (conversation, thread) = open(call).await?;
+    Ok(message::get(call.store(), &thread, call.caller.view_of(&conversation), message_number(number)?)
+        .await?
+        .into())
 }
 
 fn message_number(text: &str) -> Result<i64> {
@@ -162,10 +165,16 @@ pub(crate) async fn create(call: &Call, new: NewMessage) -> Result<Message> {
 
 pub(crate) async fn file(call: &Call, _: NoInput) -> Result<Download> {
     let [_, number, position] = call.path_values.as_slice() else { return Err(Problem::unknown("file")) };
-    let (id, thread) = open(call).await?;
+    let (conversation, thread) = open(call).await?;
     let position: u8 = position.parse().map_err(|_| Problem::unknown("file"))?;
-    let content =
-        message::file(call.store(), &thread, View::Staff(&id), message_number(number)?, position).await?;
+    let content = message::file(
+        call.store(),
+        &thread,
+        call.caller.view_of(&conversation),
+        message_number(number)?,
+        position,
+    )
+    .await?;
     let reader = Client::app(&call.key.account, &call.key.id);
     Ok(Download(download::file(&call.caller.tier, &reader, content).await?))
 }

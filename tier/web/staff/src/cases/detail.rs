@@ -5,7 +5,7 @@ use messages::base::limits::PAGE;
 use messages::cases::lists::{self, CaseRow};
 use messages::cases::row::Case;
 use messages::cases::{links, locking, relations};
-use messages::content::message::{self, Message, View};
+use messages::content::message::{self, Message};
 use messages::conversations::conversation::Stage;
 use messages::conversations::threads::{self, Details};
 use messages::lists::conversation_lists::{self, Summary};
@@ -111,6 +111,6 @@ pub(crate) async fn messages(
         audit::note_reading(caller, "conversations/read", &conversation).await?;
     }
     let thread = threads::get(store, &summary.conversation.thread).await?;
-    let messages = message::after(store, &thread, View::Staff(&conversation), after).await?;
+    let messages = message::after(store, &thread, caller.view_of(&summary.conversation), after).await?;
     Ok(MessagePage { details: summary.details, has_more: messages.len() == PAGE, messages })
 }

@@ -52,6 +52,7 @@ pub async fn visibility(caller: &Caller) -> Result<Visibility> {
         has_queue_history: caller.domain.settings.cases.queue_reads_solved,
         user: caller.user.id.clone(),
         subjects_only: !caller.has(Right::ViewConversations) && !caller.domain.settings.preview,
+        searches_transcripts: caller.area(Right::ReadTranscripts).is_whole,
     })
 }
 

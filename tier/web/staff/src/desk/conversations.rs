@@ -115,7 +115,7 @@ fn own(caller: &Caller, filter: Filter) -> Result<Filter> {
             "agents have no history in this workspace: ask a supervisor"
         )));
     }
-    Ok(Filter { agent: caller.require_agent()?.to_owned(), ..filter })
+    Ok(Filter { agent: caller.require_agent()?.to_owned(), searches_transcripts: true, ..filter })
 }
 
 pub(crate) async fn own_history(caller: &Caller, request: ListRequest) -> Result<Page> {

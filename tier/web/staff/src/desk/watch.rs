@@ -3,7 +3,7 @@
 use futures::FutureExt;
 use messages::base::limits::PAGE;
 use messages::base::signals::{DirectSignals, Subscription, Topic};
-use messages::content::message::{self, Author, Message, View};
+use messages::content::message::{self, Author, Message};
 use messages::conversations::conversation::{self, Conversation, Stage};
 use messages::conversations::follow_ups::Known;
 use messages::conversations::threads::{self, Details};
@@ -136,7 +136,7 @@ impl Watch {
         let thread = threads::get(store, &summary.conversation.thread).await?;
         self.open_thread = thread.is_open_for(&self.conversation).then(|| thread.id.clone());
         self.is_owned = caller.is(&summary.conversation.owner);
-        let view = View::Staff(&self.conversation);
+        let view = caller.view_of(&summary.conversation);
         let changed = message::changed(store, &thread, view, self.after, self.change).await?;
         self.change = changed.change;
         let messages = message::after(store, &thread, view, self.after).await?;

@@ -86,7 +86,7 @@ async fn respond(request: &Request, caller: &Caller, what: &str) -> Result<Respo
         "transcript" => Ok(download::attachment(
             &format!("conversation-{id}.txt"),
             "text/plain; charset=utf-8",
-            transcript(store, thread, summary),
+            transcript(store, thread, caller.reads_transcript(&summary.conversation), summary),
         )),
         _ => Err(no_such_endpoint()),
     }
@@ -156,11 +156,12 @@ fn seconds(ms: Option<i64>) -> String {
     ms.map(|ms| ((ms.max(0) + 500) / 1_000).to_string()).unwrap_or_default()
 }
 
-pub(crate) fn transcript(store: Store, thread: Thread, summary: Summary) -> Body {
+pub(crate) fn transcript(store: Store, thread: Thread, has_spoken_words: bool, summary: Summary) -> Body {
     let pages = stream::try_unfold(
         (store, thread, summary.conversation.id.clone(), 0),
-        |(store, thread, id, after)| async move {
-            let page = message::after(&store, &thread, View::Staff(&id), after).await?;
+        move |(store, thread, id, after)| async move {
+            let view = if has_spoken_words { View::Staff(&id) } else { View::WithoutTranscript(&id) };
+            let page = message::after(&store, &thread, view, after).await?;
             let Some(last) = page.last().map(|last| last.head.number) else { return Ok(None) };
             let text: String = message::in_written_order(page).iter().map(entry).collect();
             Ok(Some((text.into_bytes(), (store, thread, id, last))))

@@ -3,7 +3,7 @@
 use super::access::{self, ReviewActions};
 use crate::done;
 use messages::base::limits::PAGE;
-use messages::content::message::{self, Message, View};
+use messages::content::message::{self, Message};
 use messages::conversations::{conversation, threads};
 use messages::organisation::rights::Right;
 use messages::quality::lists::{self, Filter, ReviewCounts, ReviewPage, ReviewRow};
@@ -87,7 +87,7 @@ pub(crate) async fn messages(caller: &Caller, request: ReviewMessagesRequest) ->
     };
     audit::note_reading(caller, "conversations/read", &conversation.id).await?;
     let thread = threads::get(store, &conversation.thread).await?;
-    let messages = message::after(store, &thread, View::Staff(&conversation.id), request.after).await?;
+    let messages = message::after(store, &thread, caller.view_of(&conversation), request.after).await?;
     Ok(ReviewMessages { has_more: messages.len() == PAGE, messages })
 }
 

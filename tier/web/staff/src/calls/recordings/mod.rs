@@ -73,6 +73,7 @@ answers! {
         /// Why the transcript is delayed or has failed.
         failure: Option<bots::Failure>,
         may_transcribe: bool,
+        may_read_transcript: bool,
     }
 }
 
@@ -105,6 +106,7 @@ async fn view(caller: &Caller, conversation: &Conversation, recording: Recording
         may_transcribe: is_playable
             && lacks_transcript
             && transcripts::has_server(store, &recording.domain).await?,
+        may_read_transcript: kind == Kind::Voicemail || caller.reads_transcript(conversation),
         failure: recording.failure.0,
     })
 }

@@ -119,7 +119,7 @@ async fn add_conversation(archive: &mut Archive, store: &Store, folder: &str, id
     archive.add_json(&format!("{folder}/conversation.json"), &file).await?;
 
     archive.start_file(&format!("{folder}/transcript.txt"))?;
-    let mut text = transcript(store.clone(), thread.clone(), summary).into_data_stream();
+    let mut text = transcript(store.clone(), thread.clone(), true, summary).into_data_stream();
     while let Some(part) = text.try_next().await.map_err(Problem::unavailable)? {
         archive.write(&part).await?;
     }

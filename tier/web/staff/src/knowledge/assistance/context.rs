@@ -3,7 +3,9 @@
 use ::knowledge::assistance::languages::Language;
 use articles::assistance::{Recipient, Transcript};
 use articles::models::Use;
+use messages::content::message::View;
 use messages::content::redaction;
+use messages::content::translations::{self, Translation};
 use messages::conversations::conversation::Conversation;
 use messages::conversations::threads::{self, Thread};
 use messages::{ConversationId, Tx, wording};
@@ -30,7 +32,17 @@ impl<'a> Context<'a> {
     }
 
     pub(super) async fn transcript(&self, recipient: Recipient) -> Result<Transcript> {
-        Ok(Transcript::read(self.caller.store(), &self.thread, &self.conversation.id, recipient).await?)
+        Ok(Transcript::read(self.caller.store(), &self.thread, self.view(), recipient).await?)
+    }
+
+    pub(super) fn view(&self) -> View<'_> {
+        self.caller.view_of(&self.conversation)
+    }
+
+    /// Some of them may be of a transcript's lines, so a reader without its right gets none.
+    pub(super) async fn translations(&self) -> Result<Vec<Translation>> {
+        let View::Staff(id) = self.view() else { return Ok(Vec::new()) };
+        Ok(translations::list(self.caller.store(), &self.thread, id).await?)
     }
 
     /// Asks the model, within the switches of the conversation's queue. Private parts are masked before they leave.

@@ -8,7 +8,7 @@ use articles::assistance::Recipient;
 use articles::models::Use;
 use messages::ConversationId;
 use messages::base::limits::{self, TEXT_MAX};
-use messages::content::message::{self, View};
+use messages::content::message;
 use messages::content::translations::{self, Translation};
 use web_base::Caller;
 use web_base::Result;
@@ -87,12 +87,12 @@ pub(super) async fn translate_message(
     let (id, number) = (&request.conversation, request.number);
     let language = language_of(&request.language)?;
     let context = Context::open(caller, id).await?;
-    let stored = translations::list(caller.store(), &context.thread, id).await?;
+    let stored = context.translations().await?;
     if let Some(known) = stored.into_iter().find(|one| one.number == number && one.language == language.code)
     {
         return Ok(known);
     }
-    let message = message::get(caller.store(), &context.thread, View::Staff(id), number).await?;
+    let message = message::get(caller.store(), &context.thread, context.view(), number).await?;
     let Rewritten { text, .. } = rewrite(&context, &message.body.text, Change::Language(language)).await?;
     let translation = Translation { number, language: language.code.to_owned(), text };
     let tx = context.lock_unless_redacted().await?;
@@ -105,6 +105,5 @@ pub(super) async fn stored_translations(
     caller: &Caller,
     Id { id }: Id<ConversationId>,
 ) -> Result<Vec<Translation>> {
-    let context = Context::open(caller, &id).await?;
-    Ok(translations::list(caller.store(), &context.thread, &id).await?)
+    Context::open(caller, &id).await?.translations().await
 }
