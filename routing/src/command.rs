@@ -84,6 +84,9 @@ pub struct Arrival {
     pub accept: Option<AcceptMode>,
     /// The agent that starts it, and owns it at once. Its queues count for the wrap-up, and if that agent is lost.
     pub owner: Option<Desk>,
+    /// While its contact lasts, a lost lease does not take it from its owner. Whoever starts it watches the owner's own
+    /// connection to the customer, such as a phone, and moves it if that fails.
+    pub stays_with_agent: bool,
 }
 
 impl Arrival {
@@ -101,6 +104,7 @@ impl Arrival {
             queues: Vec::new(),
             accept: None,
             owner: None,
+            stays_with_agent: false,
         }
     }
 }

@@ -12,8 +12,8 @@ pub const FIRST: u32 = 1;
 /// The level of release 2d9a98c. Levels between [`FIRST`] and this one were never released, and are refused.
 pub const RELEASED: u32 = 17;
 
-/// The highest level of this build, and that of release 126654f: the next change of state or decisions raises it.
-pub const LATEST: u32 = 18;
+/// The highest level of this build. It is not released yet: releases 126654f to 64c82415 have level 18.
+pub const LATEST: u32 = 19;
 
 /// Tokens are revoked, and administrative acts are recorded.
 pub const ACCESS: u32 = 18;
@@ -31,6 +31,8 @@ pub const SETTINGS: u32 = 18;
 pub const ARRIVALS: u32 = 18;
 /// A transfer reports a queue that is not served, and the cause of its failure.
 pub const TRANSFER_REPORTS: u32 = 18;
+/// An arrival may say that it stays with an agent whose lease is lost.
+pub const STAYS_WITH_AGENT: u32 = 19;
 
 /// The next build's level, for rehearsing upgrades. A node that enables it behaves as that build would, which differs
 /// only in how ties between agents are broken. Only simulators and tests should enable it.

@@ -1,7 +1,7 @@
 //! The feature level that a command needs.
 
 use super::Command;
-use crate::feature_level::{ARRIVALS, FIRST, RELEASED, SETTINGS};
+use crate::feature_level::{ARRIVALS, FIRST, RELEASED, SETTINGS, STAYS_WITH_AGENT};
 use crate::settings::{DomainSetting, PickPolicy, QueueSetting};
 
 impl Command {
@@ -21,6 +21,7 @@ impl Command {
                 _ => SETTINGS,
             },
             Self::Configure { change, .. } => change.level().max(RELEASED),
+            Self::Start(arrival) if arrival.stays_with_agent => STAYS_WITH_AGENT,
             Self::Start(arrival)
                 if !arrival.queues.is_empty() || arrival.accept.is_some() || arrival.owner.is_some() =>
             {

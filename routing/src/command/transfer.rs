@@ -70,6 +70,8 @@ pub struct Incoming {
     pub age: Span,
     /// Transfers so far, this one included.
     pub hop: u32,
+    /// As in [`crate::command::Arrival`]. A shard below that feature level ignores it.
+    pub stays_with_agent: bool,
 }
 
 /// A message to a shard about a moving domain. `number` is the move's, given by the meta group: larger than that of any

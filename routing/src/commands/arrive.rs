@@ -56,6 +56,7 @@ fn enter(domain: &mut Domain, cx: &mut Cx<'_>, incoming: &Incoming) -> Result<Co
         weight: None,
         continues: Some(incoming.crossing.from),
         enquires: None,
+        stays_with_agent: incoming.stays_with_agent,
     };
     let event = |id, channel, priority| EventKind::ArrivedFrom {
         conversation: id,

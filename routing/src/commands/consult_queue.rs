@@ -50,6 +50,7 @@ pub(super) fn apply(
         weight: conversation.own_weight,
         continues: Some(id),
         enquires: Some(no),
+        stays_with_agent: conversation.stays_with_agent,
     };
     let accept = conversation.accept;
     let placement = Placement { place: PlaceKind::Queues, queues, accept, priority, fallback: None };

@@ -50,12 +50,14 @@ pub(super) fn lose(domain: &mut Domain, cx: &mut Cx<'_>, desk: Desk) -> Answered
 
 #[cfg(test)]
 mod tests {
-    use crate::command::{Intent, TransferFallback};
+    use crate::command::{Arrival, By, Intent, TransferFallback};
+    use crate::feature_level::STAYS_WITH_AGENT;
+    use crate::outcome::DoneWhat;
     use crate::settings::LeaseLoss;
     use crate::table_testing::{Fixture, Row, as_it_is, play};
     use crate::testing::DOMAIN;
     use crate::view::Lease;
-    use crate::{AgentId, Channel, Command, Span};
+    use crate::{AgentId, Channel, Command, Rejected, Span};
 
     fn open(s: &mut Fixture) -> Command {
         Command::OpenSession { agent: s.a.agent }
@@ -121,7 +123,7 @@ mod tests {
         s.a = s.world.desk(old.agent);
         assert_eq!(s.a.epoch.0, old.epoch.0 + 1);
         let refused = s.world.refused(Command::LoseLease { desk: old });
-        assert_eq!(refused, crate::Rejected::StaleEpoch { current: s.a.epoch });
+        assert_eq!(refused, Rejected::StaleEpoch { current: s.a.epoch });
         assert_eq!(s.world.shard.agent(old.agent).expect("made").lease, Lease::Live);
     }
 
@@ -167,6 +169,47 @@ mod tests {
                 let lease = s.world.shard.agent(s.a.agent).expect("made").lease;
                 assert_eq!(lease == Lease::Live, returns, "{what}");
             }
+        }
+    }
+
+    /// The policy applies to the wrap-up alone, and a supervisor can still take the work back.
+    #[test]
+    fn a_conversation_that_stays_with_its_agent_outlasts_the_session() {
+        type Step = fn(&mut Fixture);
+        let closes: Step = |s| {
+            s.world.ok(Command::CloseSession { desk: s.a });
+        };
+        let wraps_up: Step = |s| {
+            s.world.ok(Command::EndContact { conversation: s.id, by: By::Agent(s.a) });
+            s.lose();
+        };
+        let is_logged_out: Step = |s| {
+            s.lose();
+            s.world.ok(Command::LogOut { agent: s.a.agent, by: By::System });
+        };
+        let cases: [(&str, LeaseLoss, Step, &str); 5] = [
+            ("lost", LeaseLoss::Requeue, Fixture::lose, "assigned"),
+            ("lost, where work is closed", LeaseLoss::Close, Fixture::lose, "assigned"),
+            ("closed", LeaseLoss::Requeue, closes, "assigned"),
+            ("lost in the wrap-up", LeaseLoss::Requeue, wraps_up, "closed"),
+            ("logged out", LeaseLoss::Requeue, is_logged_out, "queued"),
+        ];
+        for (what, then, step, stage) in cases {
+            let mut s = Fixture::new();
+            s.set(|settings| settings.lease[Channel::Voice.index()].then = then);
+            let arrival =
+                Arrival { owner: Some(s.a), stays_with_agent: true, ..Arrival::new(s.voice, "c".to_owned()) };
+            s.world.ok(Command::SetLevel { level: STAYS_WITH_AGENT - 1 });
+            assert!(matches!(s.world.refused(Command::Start(arrival.clone())), Rejected::Level { .. }));
+            s.world.ok(Command::SetLevel { level: STAYS_WITH_AGENT });
+            let DoneWhat::Assigned { conversation, .. } = s.world.ok(Command::Start(arrival)).what else {
+                panic!("it starts with its owner");
+            };
+            s.id = conversation;
+            step(&mut s);
+            s.pass(25);
+            s.world.tick();
+            assert_eq!(s.stage(), stage, "{what}");
         }
     }
 

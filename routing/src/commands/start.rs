@@ -36,6 +36,7 @@ pub(super) struct Admission<'a> {
     pub(super) continues: Option<ConversationId>,
     /// What it is an enquiry about.
     pub(super) enquires: Option<ConvNo>,
+    pub(super) stays_with_agent: bool,
 }
 
 /// Where a conversation that comes in waits, and how it is offered there.
@@ -144,6 +145,7 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, arrival: &Arrival) -> 
         weight,
         continues: arrival.continues,
         enquires: None,
+        stays_with_agent: arrival.stays_with_agent,
     };
     let priority = placement.priority;
     let id = enter(domain, cx, &admission, channel, placement, |id| EventKind::Arrived {
@@ -252,6 +254,7 @@ pub(super) fn enter(
         also: None,
         refusals: None,
         stopped: None,
+        stays_with_agent: admission.stays_with_agent && cx.level >= feature_level::STAYS_WITH_AGENT,
         listed: crate::domain::Derived::default(),
     };
     domain.conversations.insert(no, conversation);

@@ -230,6 +230,7 @@ impl Domain {
             reference: conversation.reference().to_owned(),
             age: now.since(conversation.arrived_at),
             hop: conversation.hops,
+            stays_with_agent: conversation.stays_with_agent,
         };
         (None, Command::Arrive(Box::new(incoming)))
     }

@@ -349,6 +349,8 @@ pub(crate) struct Conversation {
     /// Agents that declined or missed it since it was last an agent's. Never empty.
     #[expect(clippy::box_collection, reason = "next to no conversation has any: eight bytes instead of 24")]
     pub(crate) refusals: Option<Box<Vec<Refusal>>>,
+    /// While it is assigned, a lost lease starts no grace time for it.
+    pub(crate) stays_with_agent: bool,
     /// The deadline that it is listed under.
     #[serde(skip)]
     pub(crate) listed: Derived<First>,

@@ -242,8 +242,10 @@ impl Domain {
         self.revoke_offers(cx, no, Revoked::LeaseLost);
         self.end_hold(no);
         for held in self.agent(no).holdings.clone() {
-            let policy = self.settings.lease[self.conv(held).channel.index()];
-            if policy.then != LeaseLoss::Keep {
+            let conversation = self.conv(held);
+            let policy = self.settings.lease[conversation.channel.index()];
+            let stays = conversation.stays_with_agent && !matches!(conversation.state, State::Wrapping(_));
+            if policy.then != LeaseLoss::Keep && !stays {
                 let deadline = cx.now + policy.grace;
                 self.conv_mut(held).grace_deadline = Some(deadline);
                 self.retime(held);

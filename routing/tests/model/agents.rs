@@ -67,7 +67,9 @@ impl ModelDomain {
         let lease = self.settings.lease;
         for conversation in self.held_by(desk.agent) {
             let policy = lease[self.convs[&conversation].channel.index()];
-            self.c(conversation).grace = (policy.then != LeaseLoss::Keep).then_some(now + policy.grace);
+            let c = self.c(conversation);
+            let stays = c.stays_with_agent && matches!(c.stage, Stage::Assigned(_));
+            c.grace = (policy.then != LeaseLoss::Keep && !stays).then_some(now + policy.grace);
         }
     }
 

@@ -39,6 +39,7 @@ impl ModelDomain {
         let mut asks = self.fresh(c.touchpoint, c.channel, c.priority, place, vec![queue], c.accept);
         let enquiry = asks.id;
         (asks.own_weight, asks.continues) = (c.own_weight, Some(id));
+        asks.stays_with_agent = c.stays_with_agent;
         (asks.customer, asks.reference) = (c.customer.clone(), c.reference.clone());
         self.c(id).enquiry = Some(enquiry);
         let arrived = EventKind::Arrived {

@@ -40,6 +40,7 @@ impl ModelDomain {
         let mut c = self.newcomer(arrival.touchpoint, arrival.priority)?;
         self.check_classes(&criteria, weight)?;
         c.own_weight = weight;
+        c.stays_with_agent = arrival.stays_with_agent;
         c.continues = arrival.continues.filter(|_| self.level >= RELEASED);
         c.customer.clone_from(&arrival.customer);
         c.reference.clone_from(&arrival.reference);
@@ -74,6 +75,7 @@ impl ModelDomain {
         c.reference.clone_from(&incoming.reference);
         c.arrived_at = LogTime(self.now.0.saturating_sub(incoming.age.0));
         c.hops = incoming.hop;
+        c.stays_with_agent = incoming.stays_with_agent;
         c.continues = Some(incoming.crossing.from).filter(|_| self.level >= RELEASED);
         let event = EventKind::ArrivedFrom {
             conversation: c.id,
@@ -198,6 +200,7 @@ impl ModelDomain {
             own_weight: None,
             continues: None,
             enquiry: None,
+            stays_with_agent: false,
         }
     }
 

@@ -218,6 +218,7 @@ impl ModelDomain {
                         reference: c.reference.clone(),
                         age: now.since(c.arrived_at),
                         hop: c.hops,
+                        stays_with_agent: c.stays_with_agent,
                     })),
                 };
                 owed.push((*to, command));

@@ -1,7 +1,7 @@
 //! The feature level that each command needs.
 
 use routing::Command;
-use routing::feature_level::{FIRST, LATEST, RELEASED};
+use routing::feature_level::{ARRIVALS, FIRST, RELEASED, SETTINGS, STAYS_WITH_AGENT};
 use routing::settings::PickPolicy;
 
 /// Settings that the release changed with a command each.
@@ -23,7 +23,7 @@ const ALONE: [&str; 13] = [
 
 pub fn needed(command: &Command) -> u32 {
     let change =
-        |names: Vec<&str>| if names.len() == 1 && ALONE.contains(&names[0]) { RELEASED } else { LATEST };
+        |names: Vec<&str>| if names.len() == 1 && ALONE.contains(&names[0]) { RELEASED } else { SETTINGS };
     let from_the_start = match command {
         Command::ChangeDomain { settings, .. } => {
             return change(settings.iter().map(|one| one.name()).collect());
@@ -32,10 +32,11 @@ pub fn needed(command: &Command) -> u32 {
             return change(settings.iter().map(|one| one.name()).collect());
         }
         Command::Configure { change, .. } => return needed(change).max(RELEASED),
+        Command::Start(arrival) if arrival.stays_with_agent => return STAYS_WITH_AGENT,
         Command::Start(arrival)
             if arrival.owner.is_some() || arrival.accept.is_some() || !arrival.queues.is_empty() =>
         {
-            return LATEST;
+            return ARRIVALS;
         }
         Command::Start(arrival) => arrival.criteria.is_none() && arrival.weight.is_none(),
         Command::Transfer { criteria, .. } => criteria.is_none(),

@@ -192,6 +192,7 @@ pub struct ModelConversation {
     pub continues: Option<ConversationId>,
     /// The enquiry about it.
     pub enquiry: Option<ConversationId>,
+    pub stays_with_agent: bool,
 }
 
 #[derive(Debug, Clone, Copy)]

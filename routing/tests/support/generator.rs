@@ -363,7 +363,14 @@ impl Generator {
         let known = self.draw.one(touchpoints).filter(|_| !self.draw.chance(2));
         let touchpoint = known.unwrap_or(TouchpointId::new(DomainId(1), 9_999));
         let priority = self.draw.chance(30).then(|| Priority(self.draw.small(0, 4)));
-        Arrival { priority, continues, ..Arrival::new(touchpoint, format!("c{}", self.index)) }
+        let stays_with_agent =
+            self.asking.level() >= feature_level::STAYS_WITH_AGENT && self.index.is_multiple_of(5);
+        Arrival {
+            priority,
+            continues,
+            stays_with_agent,
+            ..Arrival::new(touchpoint, format!("c{}", self.index))
+        }
     }
 
     fn desk(&mut self, person: &Person) -> Desk {

@@ -23,6 +23,7 @@ pub fn read_arrival(start: &v1::StartRequest) -> Read<Arrival> {
         continues: optional_id("continues", &start.continues)?,
         queues: super::ids::ids("queues", &start.queues)?,
         accept: start.accept.map(|mode| super::touchpoint::read_accept("accept", Some(mode))).transpose()?,
+        stays_with_agent: start.stays_with_agent,
         ..Arrival::new(id("touchpoint", &start.touchpoint)?, start.customer.clone())
     })
 }

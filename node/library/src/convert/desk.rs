@@ -70,6 +70,7 @@ desk_call!(DeskStartRequest, |desk, call| Command::Start(Arrival {
     continues: optional_id("continues", &call.continues)?,
     queues: ids("queues", &call.queues)?,
     weight: read_own(call.weight)?,
+    stays_with_agent: call.stays_with_agent,
     ..Arrival::new(id("touchpoint", &call.touchpoint)?, call.customer)
 }));
 desk_call!(AssignRequest, |desk, call| Command::Assign {
