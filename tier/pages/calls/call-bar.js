@@ -7,6 +7,7 @@ import { simulatedBadge } from "../desk/lists/call-badges.js";
 import { focus, h, patch } from "../lib/dom.js";
 import { asClock } from "../lib/duration.js";
 import { icon } from "../lib/icons.js";
+import { Problem } from "../lib/net.js";
 import { inTab } from "../lib/storage.js";
 import { fill, isolated, t, word } from "../lib/text.js";
 import { attempt, button, iconButton, once } from "../lib/ui.js";
@@ -71,6 +72,17 @@ const isOpen = (id) => location.pathname === `/desk/${id}`;
 /** @param {string} id */
 const open = (id) => navigate(url(`/desk/${id}`));
 
+/** A call outlasts the desk's session, and can then only be ended at the phone. @param {string} conversation */
+async function hangUp(conversation) {
+  try {
+    await command("EndContact", { conversation });
+  } catch (error) {
+    const atPhone = Problem.of(error).reason === "NO_LEASE" && phoneView.hangUp(conversation);
+    if (!atPhone) throw error;
+    await atPhone;
+  }
+}
+
 /** @param {TrackedCall} one @param {Summary} summary @param {Api.Call} call */
 function liveControls(one, summary, { state, is_held }) {
   const { id, routing: conversation } = summary;
@@ -80,7 +92,6 @@ function liveControls(one, summary, { state, is_held }) {
       (target) => command("Transfer", { conversation, target }),
       bar.querySelector(".controls") ?? undefined,
     );
-  const hangUp = () => command("EndContact", { conversation });
   return [
     phoneControls(id),
     (state === "talking" || state === "held") && [
@@ -90,7 +101,7 @@ function liveControls(one, summary, { state, is_held }) {
     ],
     !isOpen(id) && button(t("call_notes"), () => open(id), { icon: "edit" }),
     conferenceView.leaveButton(id) ||
-      button(t("call_hang_up"), hangUp, { icon: "hang_up", look: "danger", keys: "Alt+G" }),
+      button(t("call_hang_up"), () => hangUp(conversation), { icon: "hang_up", look: "danger", keys: "Alt+G" }),
   ];
 }
 

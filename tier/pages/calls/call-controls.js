@@ -26,6 +26,8 @@ export const phoneView = {
   rows: () => null,
   /** Whether this browser has answered a call. @type {(conversation: string) => boolean} */
   hasAnswered: () => false,
+  /** Hangs this browser up, if it is in the call. @type {(conversation: string) => Promise<unknown> | undefined} */
+  hangUp: () => undefined,
 };
 
 /** The conference fills this in when it is loaded. */

@@ -16,4 +16,7 @@ pub struct Start {
     /// A flow's choice, in place of a route. It has ids for its names.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub assignment: Option<Box<Assign>>,
+    /// The cluster's feature level is too low for a call that stays with its agent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub follows_session: bool,
 }

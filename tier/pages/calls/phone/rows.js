@@ -137,6 +137,7 @@ function generalWarning() {
 }
 
 phoneView.hasAnswered = hasAnswered;
+phoneView.hangUp = (conversation) => partyOf(conversation)?.hangUp();
 phoneView.controls = (conversation) => {
   const party = partyOf(conversation);
   if (party) drawn.add(party);

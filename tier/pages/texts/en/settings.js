@@ -139,7 +139,7 @@ export const staff = {
     "A case that is pending or on hold takes no capacity. For an open conversation that awaits its customer, you choose the weight here:",
   leases_title: "When an agent is disconnected",
   leases_hint:
-    "Choose what happens to an agent’s open conversations when their desk is closed or loses its connection. Cases that are pending or on hold keep their owner.",
+    "Choose what happens to an agent’s open conversations when their desk is closed or loses its connection. Cases that are pending or on hold keep their owner. A call stays with its agent while the phone is connected.",
   lease_ending: "Open conversations",
   "lease_ending.LEASE_LOSS_REQUEUE": "Return to the queue",
   "lease_ending.LEASE_LOSS_KEEP": "Stay with the agent",

@@ -144,7 +144,7 @@ export const staff = {
     "Un caso pendiente o en pausa no ocupa capacidad. El peso de una conversación abierta que espera al cliente se elige aquí:",
   leases_title: "Cuando un agente se desconecta",
   leases_hint:
-    "Elige qué ocurre con las conversaciones abiertas de un agente cuando cierra su puesto o pierde la conexión. Los casos pendientes o en pausa conservan su responsable.",
+    "Elige qué ocurre con las conversaciones abiertas de un agente cuando cierra su puesto o pierde la conexión. Los casos pendientes o en pausa conservan su responsable. Una llamada sigue con su agente mientras el teléfono esté conectado.",
   lease_ending: "Conversaciones abiertas",
   "lease_ending.LEASE_LOSS_REQUEUE": "Vuelven a la cola",
   "lease_ending.LEASE_LOSS_KEEP": "Siguen con el agente",

@@ -123,12 +123,19 @@ impl RoutedCall<'_> {
     }
 
     pub(super) async fn send_as_agent(&self, agent: &str, method: &str, mut request: Value) -> Result {
-        let cluster = self.cluster(Role::Agent, Some(agent));
+        request["epoch"] = json!(self.desk(agent).await?.epoch);
+        request["agent"] = json!(agent);
+        self.cluster(Role::Agent, Some(agent)).call(agent, method, request).await.map(drop)
+    }
+
+    pub(super) async fn has_session(&self, agent: &str) -> Result<bool> {
+        Ok(self.desk(agent).await?.agent.is_some_and(|agent| agent.lease == "live"))
+    }
+
+    async fn desk(&self, agent: &str) -> Result<v1::Welcome> {
         let get = |node| async {
             AgentDeskClient::new(node).get_desk(v1::GetDeskRequest { agent: agent.to_owned() }).await
         };
-        request["epoch"] = json!(cluster.client.call(agent, get).await?.epoch);
-        request["agent"] = json!(agent);
-        cluster.call(agent, method, request).await.map(drop)
+        Ok(self.cluster(Role::Agent, Some(agent)).client.call(agent, get).await?)
     }
 }

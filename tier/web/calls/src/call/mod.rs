@@ -176,6 +176,7 @@ impl Call {
                 None if self.has_unsaved_parties() && self.known.has_store => self.save_parties().await,
                 None if progress != self.reported && self.known.has_store => self.report(progress).await,
                 None if self.has_unreported_audio() && self.known.has_store => self.report_audio().await,
+                None if self.is_desk_check_due(now) => self.drop_phone_if_agent_is_gone().await,
                 None => self.wait(&mut signals).await,
             };
             if let Err(problem) = done {

@@ -32,7 +32,7 @@ impl Call {
         Ok(())
     }
 
-    async fn hang_up(&mut self, role: &Role, cause: Cause) {
+    pub(super) async fn hang_up(&mut self, role: &Role, cause: Cause) {
         if let Some(party) = self.party_states.party(role) {
             self.hang_up_party(party, Reason::Unavailable).await;
         }

@@ -5,6 +5,7 @@ mod ending;
 mod guests;
 mod planning;
 mod saving;
+mod silent_phone;
 
 use super::Call;
 use crate::browser::{self, Purpose};
@@ -34,6 +35,8 @@ pub(super) struct OwnAudio {
     is_informed: bool,
     /// The time at which the conversation ended, if the customer is still connected.
     ending_since: Option<Instant>,
+    /// While no audio comes from the agent's SIP phone: the next time to look whether the desk is gone too.
+    desk_check_at: Option<Instant>,
 }
 
 impl OwnAudio {
@@ -84,6 +87,7 @@ impl Call {
             dialog_changes: 0,
             is_informed: false,
             ending_since: None,
+            desk_check_at: None,
         }
     }
 
