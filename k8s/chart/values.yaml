@@ -90,7 +90,7 @@ web:
     address: ""
     # The ports that voice touchpoints have in their settings, such as {port: 5060, protocol: UDP}.
     ports: []
-    # Optional, with replicas: 1, since one pod alone has a touchpoint's port: type and annotations.
+    # Optional, for a trunk that calls a fixed address: type and annotations.
     service: {}
   resources:
     requests: {cpu: 500m, memory: 256Mi}

@@ -16,7 +16,7 @@ VERSIONS = ("1.34", "1.35", "1.36")
 APP = "app.kubernetes.io/name"
 WEB = "web.enabled=true,web.url=https://desk.example.com,web.publicUrl=https://chat.example.com"
 SIP = "web.sip.ports[0].port=5060,web.sip.ports[0].protocol=UDP"
-TRUNK = "web.replicas=1,web.sip.address=203.0.113.7,web.sip.service.type=LoadBalancer"
+TRUNK = "web.sip.address=203.0.113.7,web.sip.service.type=LoadBalancer"
 EXCHANGE = "networkPolicy.exchanges[0].ipBlock.cidr=198.51.100.9/32"
 FILES = f"{WEB},web.files.bucket=s3://files,networkPolicy.webEgress[0].ports[0].port=443"
 ROLE = "arn:aws:iam::123456789012:role/files"
@@ -107,7 +107,6 @@ def test_the_validator_notices_a_misspelt_field() -> None:
         ("web.sip.address=203.0.113.7:5060", "address"),
         (f"{SIP},web.sip.ports[0].port=506", "port"),
         (f"{SIP},web.sip.ports[0].protocol=TLS", "protocol"),
-        (f"{SIP},{TRUNK},web.replicas=2", "replicas"),
         (TRUNK, "ports"),
         (f"{FILES},web.files.credentials=webIdentity", "roleArn"),
         (f"{FILES},web.files.roleArn={ROLE}", "roleArn"),
@@ -216,6 +215,16 @@ def test_the_ports_for_sip_admit_the_listed_exchanges_alone() -> None:
     assert open_ports(exchange, "--set", f"{WEB},{SIP}") == {7481}
     # A rule without ports would open them all.
     assert open_ports(exchange, "--set", f"{WEB},{EXCHANGE}") == {7481}
+
+
+def test_the_pods_of_the_tier_reach_each_other_on_the_ports_for_sip() -> None:
+    objects = render(*VARIANTS["calls"], "--set", "networkPolicy.webEgress[0].ports[0].port=443")
+    assert objects["Deployment/centralita-web"]["spec"]["replicas"] == 2
+    tier = {"podSelector": {"matchLabels": {"app.kubernetes.io/name": "centralita-web"}}}
+    for policy, direction, peers in (("centralita-web", "ingress", "from"), ("centralita-web-egress", "egress", "to")):
+        rules = objects[f"NetworkPolicy/{policy}"]["spec"][direction]
+        ports = [rule["ports"] for rule in rules if tier in rule.get(peers, [])]
+        assert ports == [[{"port": 5060, "protocol": "UDP"}]]
 
 
 def test_media_servers_exist_only_when_enabled_and_get_no_key_of_the_data() -> None:

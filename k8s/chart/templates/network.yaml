@@ -46,6 +46,9 @@ spec:
     {{- if and $sip.ports .Values.networkPolicy.exchanges }}
     - ports: {{- toYaml $sip.ports | nindent 8 }}
       from: {{- toYaml .Values.networkPolicy.exchanges | nindent 8 }}
+        # The other pods pass calls on to the one that holds the line.
+        - podSelector:
+            matchLabels: {app.kubernetes.io/name: centralita-web}
     {{- end }}
 {{- with .Values.networkPolicy.webEgress }}
 ---
@@ -63,6 +66,12 @@ spec:
       to:
         - podSelector:
             matchLabels: {app.kubernetes.io/name: centralita}
+    {{- with $sip.ports }}
+    - ports: {{- toYaml . | nindent 8 }}
+      to:
+        - podSelector:
+            matchLabels: {app.kubernetes.io/name: centralita-web}
+    {{- end }}
     {{- if ($.Values.media).enabled }}
     # Media servers have their machines' addresses, which no selector matches.
     - ports: [{port: 7490}]

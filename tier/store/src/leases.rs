@@ -27,6 +27,26 @@ pub async fn free(db: &Db, kind: &str) -> Result<Vec<String>> {
     db.all("SELECT subject FROM lease WHERE kind = $1 AND leased_until < $2", args![kind, db.now()]).await
 }
 
+/// A source as any instance sees it.
+#[derive(Debug, Clone)]
+pub struct Listed<Cursor> {
+    /// The id of the source.
+    pub subject: String,
+    /// Whether no instance holds it.
+    pub is_free: bool,
+    /// As its last holder has stored it.
+    pub cursor: Cursor,
+}
+
+/// All sources of a kind.
+pub async fn list<Cursor: DeserializeOwned + Default>(db: &Db, kind: &str) -> Result<Vec<Listed<Cursor>>> {
+    let sql = "SELECT subject, leased_until, NULLIF(position, '') FROM lease WHERE kind = $1";
+    let now = db.now();
+    let rows: Vec<(String, (i64, Json<Cursor>))> = db.all(sql, args![kind]).await?;
+    let listed = |(subject, (until, Json(cursor)))| Listed { subject, is_free: until < now, cursor };
+    Ok(rows.into_iter().map(listed).collect())
+}
+
 /// Takes a free lease, and returns it with its cursor.
 pub async fn take<Cursor: DeserializeOwned + Default>(
     store: &Store,

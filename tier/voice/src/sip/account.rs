@@ -8,7 +8,7 @@ use ipnet::IpNet;
 use tokio_rustls::rustls::pki_types::ServerName;
 use tokio_rustls::rustls::{ClientConfig, ServerConfig};
 
-use super::RawTrace;
+use super::{RawTrace, Secret};
 use crate::{Number, Prefixes};
 
 /// The PBX's address, and our account there. Not `Debug`, for its password.
@@ -51,6 +51,8 @@ pub struct Account {
     pub audio: Option<AudioRules>,
     /// Gets the trace of each call that has ended.
     pub traces: Option<TraceSink>,
+    /// With it, other instances may pass on what arrives at their ports.
+    pub standby_secret: Option<Secret>,
     /// The account at a second trunk. The prefixes of the first apply to both.
     pub second: Option<Box<Account>>,
 }

@@ -24,6 +24,7 @@ mod server_transactions;
 mod sockets;
 pub mod srv;
 mod stack;
+mod standby;
 mod test_call;
 #[cfg(test)]
 mod tests;
@@ -41,6 +42,7 @@ use dialer::{Purpose, SipDialer};
 pub(crate) use message::status::end_of;
 use registration::Registration;
 use sockets::Sockets;
+pub use standby::{ActivePort, Secret, Standby, StandbyFault};
 pub use test_call::test_call;
 pub use trace::{CallTrace, RawTrace, TracedMessage, Way};
 use tracing::Dispatch;

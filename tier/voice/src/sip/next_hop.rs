@@ -70,7 +70,7 @@ impl OtherLinks {
 /// A link to a server that the caller has checked.
 pub async fn link_to(stack: &Arc<Stack>, server: SocketAddr) -> Option<Link> {
     if let Some(socket) = &stack.other_links.datagrams {
-        return Some(stack.datagram_link(socket.upgrade()?, server).await);
+        return Some(stack.datagram_link(socket.upgrade()?, server, None).await);
     }
     let connection = stack.other_links.connection(server)?;
     let opening =

@@ -10,6 +10,7 @@ use std::time::Duration;
 use rsipstack::transaction::TransactionReceiver;
 use tokio::net::{TcpListener, TcpSocket, TcpStream, UdpSocket};
 use tokio::sync::{Mutex, Semaphore, mpsc};
+use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
 use tokio_rustls::{TlsAcceptor, TlsConnector};
 use tokio_util::sync::CancellationToken;
@@ -19,18 +20,22 @@ use super::dialog::Dialog;
 use super::input::Input;
 use super::message::parser::MESSAGE_BYTES_MAX;
 use super::stack::Stack;
+use super::standby::envelope::{HEADER_BYTES, PROBE};
+use super::standby::reply_path::ReplyPath;
 use super::transport::Link;
 use super::unknown_senders::UnknownSenders;
 use super::{Account, Transport, next_hop};
 use crate::{Fault, Trunk};
 
 /// The connections that peers may have open to us.
-const CONNECTIONS_MAX: usize = 32;
+pub const CONNECTIONS_MAX: usize = 32;
 /// The connections of unknown senders that may wait, unread, for a lookup of the server's name.
 const UNKNOWN_CONNECTIONS_MAX: usize = 8;
+/// The connections that may yet turn out to come from a standby.
+const UNREAD_CONNECTIONS_MAX: usize = 128;
 const CONNECT_TIME: Duration = Duration::from_secs(5);
 /// The pause after a socket's error, such as for want of file descriptors.
-const ERROR_PAUSE: Duration = Duration::from_millis(100);
+pub const ERROR_PAUSE: Duration = Duration::from_millis(100);
 
 /// The source of connections to the PBX.
 pub struct Sockets {
@@ -101,7 +106,7 @@ impl Sockets {
     async fn open_line(&self, server: SocketAddr) -> Result<Line, Fault> {
         let closed = CancellationToken::new();
         let (link, port) = match &self.datagrams {
-            Some(socket) => (self.stack.datagram_link(socket.clone(), server).await, self.port),
+            Some(socket) => (self.stack.datagram_link(socket.clone(), server, None).await, self.port),
             None => {
                 let (link, own_port) = open_connection(&self.stack, server, closed.clone()).await?;
                 // Without a listener, a PBX calls us on this connection if its port is in our address.
@@ -166,7 +171,7 @@ fn own_ip(account: &Account, server: SocketAddr) -> IpAddr {
     account.advertised.or_else(|| listen.is_unspecified().then(towards_server)?).unwrap_or(listen)
 }
 
-async fn dial(from: IpAddr, server: SocketAddr) -> io::Result<TcpStream> {
+pub async fn dial(from: IpAddr, server: SocketAddr) -> io::Result<TcpStream> {
     let socket = if server.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
     if !from.is_unspecified() {
         socket.bind(SocketAddr::new(from, 0))?;
@@ -177,28 +182,56 @@ async fn dial(from: IpAddr, server: SocketAddr) -> io::Result<TcpStream> {
 
 async fn read_datagrams(stack: Arc<Stack>, socket: Arc<UdpSocket>, mut unknown: UnknownSenders) {
     // One byte more tells a datagram that is too large from one that just fits.
-    let mut buffer = vec![0; MESSAGE_BYTES_MAX + 1];
+    let mut buffer = vec![0; HEADER_BYTES + MESSAGE_BYTES_MAX + 1];
     loop {
-        match socket.recv_from(&mut buffer).await {
-            Ok((len, peer)) if stack.admits(peer) => {
-                let link = stack.datagram_link(socket.clone(), peer).await;
-                stack.receive(&buffer[..len], link, peer).await;
-            }
-            Ok((len, peer)) if buffer[..len].starts_with(b"INVITE ") => unknown.report(&stack, peer),
-            Ok(_) => {}
-            Err(_) => sleep(ERROR_PAUSE).await,
+        let Ok((length, sender)) = socket.recv_from(&mut buffer).await else {
+            sleep(ERROR_PAUSE).await;
+            continue;
+        };
+        let datagram = &buffer[..length];
+        let passed_on = stack.account.standby_secret.and_then(|secret| {
+            let (peer, message) = secret.unpack(datagram)?;
+            Some((peer, message, Some(ReplyPath::new(sender, secret))))
+        });
+        let (peer, message, path) = passed_on.unwrap_or((sender, datagram, None));
+        if peer == PROBE {
+            socket.send_to(datagram, sender).await.ok();
+        } else if stack.admits(peer) {
+            let link = stack.datagram_link(socket.clone(), peer, path).await;
+            stack.receive(message, link, peer).await;
+        } else if message.starts_with(b"INVITE ") {
+            unknown.report(&stack, peer);
         }
     }
+}
+
+/// The next connection with its peer, which a standby's header may name. `unread` has those whose first byte is awaited.
+async fn next_connection(
+    stack: &Stack,
+    listener: &TcpListener,
+    unread: &mut JoinSet<Option<(TcpStream, SocketAddr)>>,
+) -> Option<(TcpStream, SocketAddr)> {
+    let accepted = tokio::select! {
+        Some(read) = unread.join_next() => return read.ok()?,
+        accepted = listener.accept() => accepted,
+    };
+    let Ok((mut stream, sender)) = accepted else {
+        sleep(ERROR_PAUSE).await;
+        return None;
+    };
+    let Some(secret) = stack.account.standby_secret.filter(|_| unread.len() < UNREAD_CONNECTIONS_MAX) else {
+        return Some((stream, sender));
+    };
+    unread.spawn(async move { secret.peer_of(&mut stream, sender).await.map(|peer| (stream, peer)) });
+    None
 }
 
 async fn accept(stack: Arc<Stack>, listener: TcpListener, mut unknown: UnknownSenders) {
     let room = Arc::new(Semaphore::new(CONNECTIONS_MAX));
     let waiting_room = Arc::new(Semaphore::new(UNKNOWN_CONNECTIONS_MAX));
+    let mut unread = JoinSet::new();
     loop {
-        let Ok((stream, peer)) = listener.accept().await else {
-            sleep(ERROR_PAUSE).await;
-            continue;
-        };
+        let Some((stream, peer)) = next_connection(&stack, &listener, &mut unread).await else { continue };
         if !stack.admits(peer) {
             unknown.report(&stack, peer);
             let Ok(waiting) = waiting_room.clone().try_acquire_owned() else { continue };

@@ -24,6 +24,7 @@ use super::dialog::{ALLOWED, Draft, USER_AGENT};
 use super::digest::Credentials;
 use super::message::{address, parser};
 use super::next_hop::{self, OtherLinks, StrictRoutes};
+use super::standby::reply_path::ReplyPath;
 use super::trace::{Tracer, Way};
 use super::transport::{Link, Nowhere};
 use super::{Account, Transport, ack, lookups};
@@ -149,12 +150,22 @@ impl Stack {
         self.line.borrow().as_ref()?.address()
     }
 
-    pub async fn datagram_link(&self, socket: Arc<UdpSocket>, peer: SocketAddr) -> Link {
-        let tracer = self.tracer.clone();
+    pub async fn datagram_link(
+        &self,
+        socket: Arc<UdpSocket>,
+        peer: SocketAddr,
+        path: Option<ReplyPath>,
+    ) -> Link {
+        let (tracer, path) = (self.tracer.clone(), path.map(Arc::new));
         Link::of_function(peer, move |bytes| {
             tracer.note(Way::Sent, peer, &bytes);
-            let socket = socket.clone();
-            Box::pin(async move { socket.send_to(&bytes, peer).await.map(drop) })
+            let (socket, path) = (socket.clone(), path.clone());
+            Box::pin(async move {
+                match path {
+                    Some(path) => path.send(&socket, &bytes, peer).await,
+                    None => socket.send_to(&bytes, peer).await.map(drop),
+                }
+            })
         })
         .await
     }

@@ -11,5 +11,6 @@ mod pbx;
 mod registration;
 mod routes;
 mod srv;
+mod standbys;
 mod takeover;
 mod traces;

@@ -44,6 +44,7 @@ pub fn account(server: SocketAddr) -> Account {
         certificate: None,
         audio: None,
         traces: None,
+        standby_secret: None,
         second: None,
     }
 }

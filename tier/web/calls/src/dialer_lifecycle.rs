@@ -5,6 +5,7 @@ use super::log_writer;
 use super::party_events::PartyEvents;
 use super::refusals::Refusals;
 use super::shared::{PAUSE, Shared, Touchpoint, with_timeout};
+use super::standbys::{self, ActivePorts};
 use super::{dispatch, orphans, pbx};
 use crate::Metrics;
 use crate::shared::LineLoad;
@@ -24,6 +25,7 @@ use tokio::sync::{mpsc, watch};
 use tokio::time::{sleep, timeout};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
+use voice::sip::Secret;
 use voice::{Event, Events};
 use web_base::{Problem, Result, Tier};
 
@@ -117,6 +119,7 @@ impl<'a> DialerLifecycle<'a> {
         holder: &str,
         lease_renewed_at: watch::Receiver<Instant>,
         stop: &CancellationToken,
+        active_ports: &watch::Sender<ActivePorts>,
         setup: &'a Setup,
         settings: &Settings,
     ) -> std::result::Result<(Self, Inputs), Fault> {
@@ -126,7 +129,10 @@ impl<'a> DialerLifecycle<'a> {
         let (dialer, events) = if is_simulated {
             voice::simulated::open(&touchpoint_config.touchpoint, pbx::prefixes(settings))
         } else {
-            let account = pbx::account(tier, &touchpoint_config).await?;
+            let mut account = pbx::account(tier, &touchpoint_config).await?;
+            // This comes first, since a standby on the same machine may have to give the port up.
+            active_ports
+                .send_replace(Some(standbys::admit(&mut account, Secret(messages::encryption::random()))));
             voice::sip::open(account).await.map_err(|fault| pbx::fault(&fault))?
         };
         let (log, log_entries) = mpsc::channel(log_writer::WAITING_MAX);

@@ -28,6 +28,7 @@ mod routing;
 mod shared;
 mod situation;
 pub(crate) mod spoken;
+mod standbys;
 mod stored_values;
 mod switchboard;
 

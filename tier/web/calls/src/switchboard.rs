@@ -2,9 +2,10 @@
 
 use super::dialer_lifecycle::{DialerLifecycle, Setup};
 use super::shared::{LEASE, PAUSE, with_timeout};
+use super::standbys::{ActivePorts, Standbys};
 use crate::Metrics;
 use messages::base::signals::Topic;
-use messages::leases::{self, LEASE_MS, Lease};
+use messages::leases::{self, LEASE_MS, Lease, Listed};
 use messages::touchpoints::touchpoint_configs::SWITCHBOARDS;
 use messages::voice::calls;
 use outside::Retry;
@@ -32,19 +33,27 @@ const REOPEN_LATE: Duration = Duration::from_secs(60);
 /// Takes each touchpoint whose lease has expired, and ends the calls that no switchboard will come for.
 pub(crate) async fn take_over(tier: Arc<Tier>) {
     let mut held = HashMap::<String, JoinHandle<()>>::new();
+    let mut standbys = Standbys::default();
     let (mut trusted_from, mut swept_at) = (Instant::now(), Instant::now());
     loop {
         held.retain(|_, task| !task.is_finished());
         let started_at = Instant::now();
         let has_switchboards = tier.due.has(|due| due.leases.iter().any(|kind| kind == SWITCHBOARDS));
-        let free =
-            if has_switchboards { leases::free(&tier.store, SWITCHBOARDS).await } else { Ok(Vec::new()) };
+        let lines =
+            if has_switchboards { leases::list(&tier.store, SWITCHBOARDS).await } else { Ok(Vec::new()) };
         // All leases expire in an outage of the store. After one, their holders get the time to renew them.
-        if free.is_err() || started_at.elapsed() > RENEW || !tier.is_store_writable.load(Ordering::Relaxed) {
+        if lines.is_err() || started_at.elapsed() > RENEW || !tier.is_store_writable.load(Ordering::Relaxed) {
             trusted_from = Instant::now() + LEASE;
         }
+        let mut free = Vec::new();
+        if let Ok(mut lines) = lines {
+            lines.retain(|line: &Listed<ActivePorts>| !held.contains_key(&line.subject));
+            free.extend(lines.iter().filter(|line| line.is_free).map(|line| line.subject.clone()));
+            let ports = lines.into_iter().map(|line| (line.subject, line.cursor.unwrap_or_default()));
+            standbys.follow(&tier, ports.collect()).await;
+        }
         if Instant::now() >= trusted_from {
-            let mut done = take(&tier, free.unwrap_or_default(), &mut held).await;
+            let mut done = take(&tier, free, &mut held, &mut standbys).await;
             if done.is_ok() && swept_at.elapsed() >= SWEEP_EVERY {
                 swept_at = Instant::now();
                 done = calls::interrupt_unowned(&tier.store).await.map(drop).map_err(Problem::from);
@@ -57,18 +66,23 @@ pub(crate) async fn take_over(tier: Arc<Tier>) {
     }
 }
 
-async fn take(tier: &Arc<Tier>, free: Vec<String>, held: &mut HashMap<String, JoinHandle<()>>) -> Result {
+async fn take(
+    tier: &Arc<Tier>,
+    free: Vec<String>,
+    held: &mut HashMap<String, JoinHandle<()>>,
+    standbys: &mut Standbys,
+) -> Result {
     for touchpoint in free {
         let asked_at = Instant::now();
-        if !held.contains_key(&touchpoint)
-            && let Some((lease, ())) = leases::take(&tier.store, SWITCHBOARDS, &touchpoint).await?
-        {
+        if let Some((lease, ports)) = leases::take(&tier.store, SWITCHBOARDS, &touchpoint).await? {
+            standbys.close(tier, &touchpoint).await;
             let stop = tier.stop.child_token();
             let switchboard = Switchboard {
                 tier: Arc::clone(tier),
                 lease,
                 holder: messages::new_id(),
                 renewed_at: watch::Sender::new(asked_at),
+                active_ports: watch::Sender::new(ports),
                 stop,
             };
             held.insert(touchpoint, tier.tasks.spawn(switchboard.run()));
@@ -84,6 +98,8 @@ struct Switchboard {
     holder: String,
     /// The time at which its last successful renewal was asked for.
     renewed_at: watch::Sender<Instant>,
+    /// Each renewal stores them for the standbys. They are the predecessor's at first, so that no standby closes its port.
+    active_ports: watch::Sender<ActivePorts>,
     /// The tier stops, or the lease is lost.
     stop: CancellationToken,
 }
@@ -104,8 +120,9 @@ impl Switchboard {
     /// Returns why it is lost.
     async fn keep_lease(&self) -> Problem {
         let mut pause = RENEW;
+        let mut active_ports = self.active_ports.subscribe();
         loop {
-            sleep(pause).await;
+            let _ = timeout(pause, active_ports.changed()).await;
             let asked_at = Instant::now();
             match with_timeout(self.renew()).await {
                 Ok(()) => {
@@ -123,7 +140,8 @@ impl Switchboard {
     }
 
     async fn renew(&self) -> Result {
-        Ok(self.lease.renew(&self.tier.store, &()).await?)
+        let active_ports = self.active_ports.borrow().clone();
+        Ok(self.lease.renew(&self.tier.store, &active_ports).await?)
     }
 
     /// Runs after each renewal, since a predecessor may store a call late. Without the lease it would end a successor's.
@@ -158,6 +176,7 @@ impl Switchboard {
     async fn serve_with(&self, setup: &Setup) {
         let Some(settings) = &setup.settings else {
             self.tier.state::<Metrics>().unreachable(&self.lease.subject, false);
+            self.active_ports.send_if_modified(|ports| ports.take().is_some());
             return self.await_change(setup, REOPEN_LATE).await;
         };
         let opening = DialerLifecycle::open(
@@ -165,6 +184,7 @@ impl Switchboard {
             &self.holder,
             self.renewed_at.subscribe(),
             &self.stop,
+            &self.active_ports,
             setup,
             settings,
         );

@@ -95,6 +95,7 @@ impl TrunkSetup {
                 Number::new(&settings.dialled(number.as_str())).unwrap_or_else(|_| number.clone())
             }),
             traces: Some(super::traces::sink(&self.tier, &self.touchpoint)),
+            standby_secret: None,
             second: None,
         })
     }
@@ -158,7 +159,7 @@ impl TrunkSetup {
 }
 
 /// Connecting a datagram socket sends nothing: it only chooses the route.
-fn own_address_towards(server: SocketAddr) -> Option<IpAddr> {
+pub(crate) fn own_address_towards(server: SocketAddr) -> Option<IpAddr> {
     let any =
         if server.is_ipv4() { IpAddr::from(Ipv4Addr::UNSPECIFIED) } else { Ipv6Addr::UNSPECIFIED.into() };
     let socket = UdpSocket::bind((any, 0)).ok()?;

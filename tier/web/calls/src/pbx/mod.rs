@@ -3,6 +3,7 @@
 mod account;
 pub mod traces;
 
+pub(crate) use account::own_address_towards;
 pub use account::{TrunkSetup, account, prefixes};
 
 use channels::voice::ERRORS;
