@@ -5,12 +5,13 @@ use crate::phones::{self, Measurement, Phone};
 use crate::process::Process;
 use access::tls::Acceptor;
 use audio::room::{Listening, ParticipantId, Recording};
-use audio::{Codec, FRAME_SAMPLES, Format, RemoteEndpoint, SAMPLE_RATE};
+use audio::{FRAME_SAMPLES, RemoteEndpoint, SAMPLE_RATE};
 use media::{
     Connection, Deployment, RemoteServers, Room, RoomEvent, RoomState, Server, ServerSettings, Servers,
 };
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
+use std::path::Path;
 use std::process::Command;
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
@@ -30,39 +31,48 @@ pub async fn serve() -> Result {
     std::future::pending().await
 }
 
-/// Also returns the number of different frames in the recordings.
+pub struct Recorded {
+    /// The number of different frames in the recordings.
+    pub numbered_frames: usize,
+    /// Its two channels alternate sample by sample.
+    pub first_call: Vec<u8>,
+}
+
+/// `program` is this one, or its build by an earlier release.
 pub async fn measure(
+    program: &Path,
     calls: Vec<[Phone; 2]>,
     seconds: u32,
     is_recorded: bool,
-) -> Result<(Measurement, usize)> {
-    let server = Process::start(Command::new(std::env::current_exe()?).arg("serve"))?;
+) -> Result<(Measurement, Recorded)> {
+    let server = Process::start(Command::new(program).arg("serve"))?;
     let servers = Servers::start(Deployment::Remote(RemoteServers {
         names: vec![CONTROL.into()],
         ..RemoteServers::default()
     }));
     let end = CancellationToken::new();
     let mut controllers = JoinSet::new();
-    for phones in &calls {
+    for (index, phones) in calls.iter().enumerate() {
         let mut room = servers.create("benchmark").await?;
         let endpoints = room.apply(&state(phones, is_recorded)?, &[]).await?;
         for (phone, endpoint) in phones.iter().zip(endpoints.rtp.values()) {
             phone.socket.connect(endpoint.address)?;
         }
-        controllers.spawn(count_recorded_frames(room, end.clone()));
+        controllers.spawn(read_recording(room, index == 0, end.clone()));
     }
     let (measurement, _server) =
         tokio::task::spawn_blocking(move || (phones::talk(calls, seconds, &server), server)).await?;
     end.cancel();
-    Ok((measurement?, controllers.join_all().await.into_iter().sum()))
+    let (counts, audio): (Vec<_>, Vec<_>) = controllers.join_all().await.into_iter().unzip();
+    Ok((measurement?, Recorded { numbered_frames: counts.iter().sum(), first_call: audio.concat() }))
 }
 
 fn state(phones: &[Phone; 2], is_recorded: bool) -> Result<RoomState> {
-    let format = Format { codec: Codec::Pcmu, payload_type: 0, key_payload_type: Some(101) };
     let mut state = RoomState::default();
     for (id, phone) in (0..).zip(phones) {
+        let (format, key) = (phone.format(), phone.speech.as_ref().and_then(|speech| speech.key));
         let remote =
-            Some(RemoteEndpoint { address: phone.socket.local_addr()?, format, key: None, receives: true });
+            Some(RemoteEndpoint { address: phone.socket.local_addr()?, format, key, receives: true });
         let listening = Listening { hears: [ParticipantId(1 - id)].into(), ..Listening::default() };
         state.connections.insert(ParticipantId(id), Connection::Rtp { remote });
         state.settings.participants.insert(ParticipantId(id), listening);
@@ -76,13 +86,18 @@ fn state(phones: &[Phone; 2], is_recorded: bool) -> Result<RoomState> {
     Ok(state)
 }
 
-async fn count_recorded_frames(mut room: Room, end: CancellationToken) -> usize {
+/// Returns the number of different frames, and the audio if it is to be kept.
+async fn read_recording(mut room: Room, keeps_audio: bool, end: CancellationToken) -> (usize, Vec<u8>) {
+    let mut kept = Vec::new();
     let acknowledger = room.acknowledger();
     let mut channels = [BTreeSet::new(), BTreeSet::new()];
     let mut note = |event| {
         let RoomEvent::Recorded(chunk) = event else { return };
         for (numbers, audio) in channels.iter_mut().zip([&chunk.said, &chunk.heard]) {
             numbers.extend(audio.chunks(FRAME_SAMPLES).filter_map(phones::number_of));
+        }
+        if keeps_audio {
+            kept.extend(chunk.said.iter().zip(&chunk.heard).flat_map(|(said, heard)| [*said, *heard]));
         }
         if chunk.offset.is_multiple_of(ACKNOWLEDGE_EVERY_SAMPLES) {
             acknowledger.acknowledge(chunk.recording, chunk.offset);
@@ -92,5 +107,5 @@ async fn count_recorded_frames(mut room: Room, end: CancellationToken) -> usize 
         note(event);
     }
     room.close().await.into_iter().for_each(note);
-    channels.iter().map(BTreeSet::len).sum()
+    (channels.iter().map(BTreeSet::len).sum(), kept)
 }

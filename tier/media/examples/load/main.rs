@@ -3,7 +3,9 @@
 mod centralita;
 mod phones;
 mod process;
+mod recorded;
 mod rtpengine;
+mod speech;
 
 use phones::{Measurement, Phone};
 use std::process::ExitCode;
@@ -20,30 +22,34 @@ async fn main() -> ExitCode {
 }
 
 async fn run() -> Result {
+    if std::fs::read_to_string("/proc/net/route")?.lines().count() > 1 {
+        return Err("run this in a network namespace of its own, as benches/voice.md shows".into());
+    }
     match &std::env::args().skip(1).collect::<Vec<_>>()[..] {
         [role] if role == "serve" => centralita::serve().await,
         [calls, seconds] => compare(calls.parse()?, seconds.parse()?).await,
-        _ => Err("usage: load CALLS SECONDS".into()),
+        [calls, seconds, release, speech] => {
+            recorded::compare(calls.parse()?, seconds.parse()?, release.as_ref(), speech.as_ref()).await
+        }
+        _ => Err("usage: load CALLS SECONDS [RELEASE_PROGRAM SPEECH.wav]".into()),
     }
 }
 
 async fn compare(calls: usize, seconds: u32) -> Result {
-    if std::fs::read_to_string("/proc/net/route")?.lines().count() > 1 {
-        return Err("run this in a network namespace of its own, as benches/voice.md shows".into());
-    }
+    let own = std::env::current_exe()?;
     println!(
         "| {calls} calls for {seconds} s | packets | lost | mean delay | part of a core for each call |"
     );
     println!("| --- | ---: | ---: | ---: | ---: |");
-    let yardstick = rtpengine::measure(Phone::pairs(calls)?, seconds)?;
+    let yardstick = rtpengine::measure(Phone::pairs(calls, None)?, seconds)?;
     print_row("rtpengine", &yardstick);
-    let (relayed, _) = centralita::measure(Phone::pairs(calls)?, seconds, false).await?;
+    let (relayed, _) = centralita::measure(&own, Phone::pairs(calls, None)?, seconds, false).await?;
     print_row("Centralita", &relayed);
-    let (recorded, frames_in_recordings) = centralita::measure(Phone::pairs(calls)?, seconds, true).await?;
+    let (recorded, recordings) = centralita::measure(&own, Phone::pairs(calls, None)?, seconds, true).await?;
     print_row("Centralita, recorded", &recorded);
 
     let ratio = relayed.cores_per_call / yardstick.cores_per_call;
-    let unrecorded = recorded.sent.abs_diff(frames_in_recordings);
+    let unrecorded = recorded.sent.abs_diff(recordings.numbered_frames);
     println!("\nA relayed call takes {ratio:.2} times the processor time of rtpengine.");
     println!("The recordings lack {unrecorded} packets.");
     if ratio > COST_RATIO_MAX || relayed.lost + recorded.lost + unrecorded > 0 {

@@ -2,8 +2,10 @@
 
 use crate::Result;
 use crate::process::Process;
+use crate::speech::{Speech, cipher};
 use audio::rtp::Packet;
-use audio::{FRAME_SAMPLES, FRAME_TIME};
+use audio::{Codec, FRAME_SAMPLES, FRAME_TIME, Format};
+use rtc_srtp::context::Context;
 use std::collections::BTreeSet;
 use std::net::UdpSocket;
 use std::time::{Duration, Instant};
@@ -23,33 +25,46 @@ pub struct Measurement {
 
 pub struct Phone {
     pub socket: UdpSocket,
+    /// Without it the phone sends numbers, and only then are loss and delay measured.
+    pub speech: Option<Speech>,
+    cipher: Option<Context>,
     heard: BTreeSet<u32>,
 }
 
 impl Phone {
-    pub fn pairs(calls: usize) -> Result<Vec<[Self; 2]>> {
-        (0..calls).map(|_| Ok([Self::new()?, Self::new()?])).collect()
+    pub fn pairs(calls: usize, speech: Option<&Speech>) -> Result<Vec<[Self; 2]>> {
+        (0..calls).map(|_| Ok([Self::new(speech)?, Self::new(speech)?])).collect()
     }
 
-    fn new() -> Result<Self> {
+    fn new(speech: Option<&Speech>) -> Result<Self> {
         let socket = UdpSocket::bind("127.0.0.1:0")?;
         socket.set_nonblocking(true)?;
-        Ok(Self { socket, heard: BTreeSet::new() })
+        let cipher = speech.and_then(|speech| speech.key).map(cipher).transpose()?;
+        Ok(Self { socket, speech: speech.cloned(), cipher, heard: BTreeSet::new() })
     }
 
-    fn speak(&self, number: u32, ssrc: u32) -> Result {
-        let timestamp = number * FRAME_SAMPLES as u32;
+    pub fn format(&self) -> Format {
+        let for_numbers = Format { codec: Codec::Pcmu, payload_type: 0, key_payload_type: Some(101) };
+        self.speech.as_ref().map_or(for_numbers, |speech| speech.format)
+    }
+
+    fn speak(&mut self, number: u32, ssrc: u32) -> Result {
+        let (format, numbered) = (self.format(), frame(number));
         let packet = Packet {
             marker: number == 0,
-            payload_type: 0,
+            payload_type: format.payload_type,
             sequence: number as u16,
-            timestamp,
+            timestamp: number * (format.codec.clock_rate() / FRAMES_PER_SECOND),
             ssrc,
-            payload: &frame(number),
+            // Each phone starts at another place of the speech.
+            payload: self.speech.as_ref().map_or(&numbered, |speech| speech.payload(number + 97 * ssrc)),
         };
         let mut datagram = Vec::new();
         packet.write(&mut datagram);
-        self.socket.send(&datagram)?;
+        match &mut self.cipher {
+            Some(cipher) => self.socket.send(&cipher.encrypt_rtp(&datagram)?)?,
+            None => self.socket.send(&datagram)?,
+        };
         Ok(())
     }
 
