@@ -33,6 +33,7 @@ import { speechServer } from "../harness/voice/speech-server.js";
 import { ask, bye, centre, lineWith, TONES } from "../harness/voice/spoken-flows.js";
 
 const CODE = "41120#";
+const HEALTH = "127.0.0.1:5000";
 const CARD = "4929170386";
 const needsDecoder = { skip: !onPath("multimon-ng") && "the decoder of tones needs `./test voice`" };
 
@@ -49,7 +50,7 @@ function decodedKeys(samples) {
 }
 
 describe("the audio of a trunk", needsPhones(), () => {
-  const account = sharedAccount({ args: AT_LOOPBACK });
+  const account = sharedAccount({ args: [...AT_LOOPBACK, "--health", HEALTH] });
   let pbx, ana;
   before(async () => {
     pbx = await startPbx();
@@ -130,6 +131,9 @@ describe("the audio of a trunk", needsPhones(), () => {
       `missing_audio: the audio of the customer comes from ${address} instead of the address in its SDP`,
     ]);
     assert.deepEqual([(await lastCall(firm)).call.state, await health()], ["talking", []]);
+    const metrics = await (await fetch(`http://${HEALTH}/metrics`)).text();
+    assert.match(metrics, /^centralita_voice_missing_audio_total\{.*side="customer".* [1-9]/m);
+    assert.match(metrics, /^centralita_recording_uncompressed_seconds_total\S* 0/m);
     await caller.hangUp();
     assert.equal((await qualityOf(firm))[0].problem, "other_address");
     const history = await firm.admin.page(`/history/${(await lastCall(firm)).id}`);

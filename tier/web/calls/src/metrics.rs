@@ -1,7 +1,7 @@
 //! The metrics of calls. A touchpoint's gauges are 0 except at the instance that holds it.
 
 use super::shared::LineLoad;
-use messages::voice::calls::{Direction, Outcome};
+use messages::voice::calls::{AudioSide, Direction, Outcome};
 use messages::voice::conferences;
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::{Counter, Gauge, Histogram};
@@ -22,6 +22,7 @@ pub(crate) struct Metrics {
     refused: Counter<u64>,
     guests: Counter<u64>,
     lost_browsers: Counter<u64>,
+    missing_audio: Counter<u64>,
     adopted: Counter<u64>,
     moved: Counter<u64>,
     media_failures: Counter<u64>,
@@ -45,6 +46,10 @@ impl Default for Metrics {
             lost_browsers: counter(
                 "centralita.voice.lost_browsers",
                 "Browsers that answered a call, and then had no audio connection for too long.",
+            ),
+            missing_audio: counter(
+                "centralita.voice.missing_audio",
+                "Phones whose audio did not arrive, by side.",
             ),
             guests: counter("centralita.voice.guests", "People who were added to calls, by role."),
             adopted: counter(
@@ -132,6 +137,15 @@ impl Metrics {
 
     pub(super) fn unreachable(&self, touchpoint: &str, is_unreachable: bool) {
         self.unreachable.record(is_unreachable.into(), &[KeyValue::new("touchpoint", touchpoint.to_owned())]);
+    }
+
+    pub(super) fn missing_audio(&self, side: AudioSide) {
+        let side = match side {
+            AudioSide::Customer => "customer",
+            AudioSide::Agent => "agent",
+            AudioSide::None => "guest",
+        };
+        self.missing_audio.add(1, &[KeyValue::new("side", side)]);
     }
 
     pub(super) fn lost_browser(&self) {

@@ -20,6 +20,12 @@ static AUDIO: LazyLock<Counter<f64>> = LazyLock::new(|| {
     meter.f64_counter("centralita.recording.audio").with_unit("s").with_description(about).build()
 });
 
+static UNCOMPRESSED: LazyLock<Counter<f64>> = LazyLock::new(|| {
+    let meter = opentelemetry::global::meter("centralita");
+    let about = "Recorded audio that had waited too long to be compressed.";
+    meter.f64_counter("centralita.recording.uncompressed").with_unit("s").with_description(about).build()
+});
+
 /// Creates each series at zero, because a rate misses the first increase of a new series.
 pub(crate) fn start_counting() {
     for outcome in OUTCOMES {
@@ -27,6 +33,7 @@ pub(crate) fn start_counting() {
     }
     count_stored(0);
     count_lost(0);
+    count_uncompressed(0);
 }
 
 pub(super) fn count_start(status: Status) {
@@ -41,6 +48,10 @@ pub(super) fn count_stored(samples: usize) {
 
 pub(super) fn count_lost(samples: usize) {
     count_audio("lost", samples);
+}
+
+pub(super) fn count_uncompressed(samples: usize) {
+    UNCOMPRESSED.add(samples as f64 / SAMPLES_PER_SECOND as f64, &[]);
 }
 
 fn count_audio(outcome: &'static str, samples: usize) {

@@ -165,6 +165,9 @@ impl Writer {
         let added = live::add(store, &self.id, self.kind, start, audio, encoding).await?;
         if added == Added::Until(end) {
             metrics::count_stored(part.said.len());
+            if is_behind {
+                metrics::count_uncompressed(part.said.len());
+            }
         }
         let until = match added {
             Added::Until(until) => until,

@@ -1,6 +1,7 @@
 //! Notices a phone whose audio does not arrive, and collects the quality of the customer's and each agent's network.
 
 use super::{Member, Members, Plan};
+use crate::Metrics;
 use crate::log::Entry;
 use crate::shared::Shared;
 use audio::room::ParticipantId;
@@ -71,6 +72,7 @@ impl AudioCheck {
             && shared.calls_without_audio.fetch_add(1, Ordering::Relaxed) >= CALLS_WITHOUT_AUDIO_MAX - 1;
         let cause = if is_line_at_fault { Cause::LineWithoutAudio } else { Cause::MissingAudio };
         shared.log(Entry::failure(fault(cause, side, missing)));
+        shared.tier.state::<Metrics>().missing_audio(side);
         if let Some(quality) = self.side_of(id) {
             quality.problem = match missing {
                 MissingAudio::NeverArrived => AudioProblem::NeverArrived,
