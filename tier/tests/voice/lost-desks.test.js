@@ -29,6 +29,7 @@ import { sipTrunk, udpSocket } from "../harness/voice/trunk.js";
 const IS_LONG = Number(process.env.CALLS) > 100;
 /** The calls beside those of Ana and Ben. */
 const CROWD = IS_LONG ? 48 : 2;
+// biome-ignore lint/suspicious/noThenProperty: the field of a lease
 const requeueAfter = (channel, grace_ms) => ({ channel, grace_ms, then: "LEASE_LOSS_REQUEUE" });
 /** A session ends after 10 s. The outage lasts until a chat has left its desk, which is later than a call would. */
 const LEASES = IS_LONG
