@@ -34,7 +34,7 @@ describe("rights", () => {
     const named = new Set(STAFF_ROWS.flatMap(({ rights }) => rights));
     assert.deepEqual(
       allRights.filter((right) => !named.has(right)),
-      ["recordings.play", "reports.manage", "people.provision"],
+      ["recordings.play", "recordings.read_transcripts", "reports.manage", "people.provision"],
     );
   });
 
