@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, describe, it } from "node:test";
-import { company, relay, setUp } from "../harness/company.js";
+import { company, setUp, user } from "../harness/company.js";
 import { cleanUp, folder, freeAddress, needsPostgres, postgres, start, until } from "../harness/processes.js";
 import { hasCalls, nothingIsHeld, portsOf, settles, voiceLine } from "../harness/voice/company.js";
 import { launchPeer, needsPhones, ownPorts } from "../harness/voice/namespace.js";
@@ -32,8 +32,8 @@ describe("a trunk with a fixed address", { ...needsPostgres, ...needsPhones() },
       const forCalls = ["--webhook-networks", "127.0.0.0/8", "--sip-listen", ip];
       instances.push(Object.assign(await start(["web", "--web", await freeAddress(), ...shared, ...forCalls]), { ip }));
     }
-    const balancer = await relay(...instances.map(({ web }) => web));
-    const firm = await company(await setUp(balancer.url, await instances[0].link()));
+    const account = await setUp(instances[0].web, await instances[0].link());
+    const firm = await company(account);
     const settings = { server: trunk.address, registers: false, port: PORT, carries_audio: true };
     const line = await voiceLine(firm, { is_enabled: true, ...settings });
     const hasPort = (instance) => portsOf(instance).includes(`udp ${PORT}`);
@@ -44,6 +44,7 @@ describe("a trunk with a fixed address", { ...needsPostgres, ...needsPhones() },
     const ports = await database.sql("SELECT position FROM lease WHERE kind = 'switchboard'");
     const active = instances.find(({ ip }) => ports.includes(`${ip}:${PORT}`));
     const others = instances.filter((instance) => instance !== active);
+    firm.admin = user({ ...account, web: others[0].web }, firm.domain);
     const killedAt = performance.now();
     await active.stop("SIGKILL");
     await Promise.all(others.map(callAt));
