@@ -51,6 +51,12 @@ export function mixOf(frame) {
 /** The strong pitches of a frame, even if there is music beside them. */
 export const voicesOf = (frame) => PITCHES.filter((pitch) => amplitude(frame, pitch) > 0.8 * AMPLITUDE);
 
+/** The one pitch in a frame of a recording, whose compression may leave a pure tone less than half of its level. */
+export function recordedPitchOf(frame) {
+  const present = PITCHES.filter((pitch) => amplitude(frame, pitch) > 0.2 * AMPLITUDE);
+  return present.length === 1 ? present[0] : "other";
+}
+
 /** The number of whole frames in a WAV file of that size. */
 export const framesIn = (bytes) => Math.max(0, Math.floor((bytes - HEADER_BYTES) / FRAME_BYTES));
 

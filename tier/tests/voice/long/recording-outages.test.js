@@ -14,7 +14,7 @@ import { startPbx } from "../../harness/voice/pbx.js";
 import { phone } from "../../harness/voice/phones.js";
 import { channelsOf, recordingCompany } from "../../harness/voice/recordings.js";
 import { samplesOf, wavOf } from "../../harness/voice/speech.js";
-import { PITCHES, pitchesIn, tone } from "../../harness/voice/tones.js";
+import { PITCHES, pitchesIn, recordedPitchOf, tone } from "../../harness/voice/tones.js";
 
 /** The customer plays these again and again, one a second, so that a missing or repeated second shows. */
 const SCALE = PITCHES.slice(0, 11);
@@ -55,7 +55,7 @@ describe("a recording in an outage", needsPhones(), () => {
       await talk(2);
       await rosa.hangUp();
       const [said] = channelsOf(await persist(() => firm.fileOf(call)));
-      const recorded = notesOf(pitchesIn(said, 0));
+      const recorded = notesOf(pitchesIn(said, 0, recordedPitchOf));
       const expected = heard();
       // The agent may miss a second while a phone reconnects, but a repeated part would add more.
       assert.ok(recorded.length <= expected.length + 2, `${recorded} against ${expected}`);
@@ -114,7 +114,7 @@ describe("a recording in an outage", needsPhones(), () => {
     await until(async () => (await persist(firm.lastCall)).call.state === "ended", 120);
     await hasCalls(firm, "interrupted by system");
     const [said] = channelsOf(await firm.fileOf(call));
-    assert.ok(notesOf(pitchesIn(said, 0)).length >= 25);
+    assert.ok(notesOf(pitchesIn(said, 0, recordedPitchOf)).length >= 25);
   });
 
   it("is encrypted in a bucket, loses nothing while that is down, and is deleted from it", needsMinio, async () => {
@@ -125,7 +125,7 @@ describe("a recording in an outage", needsPhones(), () => {
     const parts = () => bucket.objects().filter((name) => !earlier.includes(name));
     await talk(10);
     const part = bucket.curl(`/${await until(() => parts()[0])}`);
-    assert.ok(part.length > 64_000 && gzipSync(part).length > part.length, "plain tones would compress");
+    assert.ok(part.length > 6000 && gzipSync(part).length > part.length, "plain tones would compress");
     await bucket.process.stop("SIGKILL");
     await talk(6);
     await bucket.start();

@@ -32,7 +32,7 @@ import { needsPhones } from "../../harness/voice/namespace.js";
 import { startPbx } from "../../harness/voice/pbx.js";
 import { hearEachOther, phone } from "../../harness/voice/phones.js";
 import { uploadPrompt } from "../../harness/voice/speech-server.js";
-import { firstChannel, pitchesIn } from "../../harness/voice/tones.js";
+import { firstChannel, pitchesIn, recordedPitchOf } from "../../harness/voice/tones.js";
 
 const FRAMES_A_SECOND = 50;
 const RECORDING_LOSS_S_MAX = 5;
@@ -131,9 +131,9 @@ async function talk(t, { web, firm, line }) {
   }
 
   async function checkRecording(spoken) {
-    const url = await until(async () => (await recording()).url);
+    const url = await until(async () => (await recording())?.url);
     const response = await fetch(`${web}${url}?domain=${firm.domain}`, { headers: { cookie: firm.admin.cookie } });
-    const pitches = pitchesIn(firstChannel(Buffer.from(await response.arrayBuffer())), 0);
+    const pitches = pitchesIn(firstChannel(Buffer.from(await response.arrayBuffer())), 0, recordedPitchOf);
     const lost = spoken - pitches.filter((pitch) => pitch === rosa.pitch).length / FRAMES_A_SECOND;
     t.diagnostic(`the recording lacks ${lost.toFixed(1)} s of ${spoken.toFixed(1)} s`);
     assert.ok(lost <= RECORDING_LOSS_S_MAX);
