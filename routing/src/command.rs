@@ -87,6 +87,8 @@ pub struct Arrival {
     /// While its contact lasts, a lost lease does not take it from its owner. Whoever starts it watches the owner's own
     /// connection to the customer, such as a phone, and moves it if that fails.
     pub stays_with_agent: bool,
+    /// Its owner gets it whatever that agent's channels, load and other work are, as a call for help needs.
+    pub ignores_capacity: bool,
 }
 
 impl Arrival {
@@ -105,6 +107,7 @@ impl Arrival {
             accept: None,
             owner: None,
             stays_with_agent: false,
+            ignores_capacity: false,
         }
     }
 }

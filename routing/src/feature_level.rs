@@ -33,6 +33,8 @@ pub const ARRIVALS: u32 = 18;
 pub const TRANSFER_REPORTS: u32 = 18;
 /// An arrival may say that it stays with an agent whose lease is lost.
 pub const STAYS_WITH_AGENT: u32 = 19;
+/// An agent may start a conversation for which it has no room.
+pub const IGNORES_CAPACITY: u32 = 19;
 
 /// The next build's level, for rehearsing upgrades. A node that enables it behaves as that build would, which differs
 /// only in how ties between agents are broken. Only simulators and tests should enable it.

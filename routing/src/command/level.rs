@@ -1,7 +1,7 @@
 //! The feature level that a command needs.
 
 use super::Command;
-use crate::feature_level::{ARRIVALS, FIRST, RELEASED, SETTINGS, STAYS_WITH_AGENT};
+use crate::feature_level::{ARRIVALS, FIRST, IGNORES_CAPACITY, RELEASED, SETTINGS, STAYS_WITH_AGENT};
 use crate::settings::{DomainSetting, PickPolicy, QueueSetting};
 
 impl Command {
@@ -22,6 +22,7 @@ impl Command {
             },
             Self::Configure { change, .. } => change.level().max(RELEASED),
             Self::Start(arrival) if arrival.stays_with_agent => STAYS_WITH_AGENT,
+            Self::Start(arrival) if arrival.ignores_capacity => IGNORES_CAPACITY,
             Self::Start(arrival)
                 if !arrival.queues.is_empty() || arrival.accept.is_some() || arrival.owner.is_some() =>
             {

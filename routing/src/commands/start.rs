@@ -126,7 +126,9 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, arrival: &Arrival) -> 
         super::weights::check(domain, channel, weight)?;
     }
     if let Some(owner) = owner {
-        assign::check_room_for(domain, owner, channel, weight.unwrap_or(domain.weight(channel)))?;
+        if !arrival.ignores_capacity {
+            assign::check_room_for(domain, owner, channel, weight.unwrap_or(domain.weight(channel)))?;
+        }
         // It passes through the agent's own line, so that no queue counts it as answered.
         (placement.place, placement.fallback, seeks) = (PlaceKind::Dedicated(owner), None, Box::default());
     }
@@ -305,6 +307,7 @@ pub(super) fn check_room(domain: &Domain, place: PlaceKind, queues: &[QueueNo]) 
 #[cfg(test)]
 mod tests {
     use crate::command::Arrival;
+    use crate::feature_level::IGNORES_CAPACITY;
     use crate::settings::RoutingMode;
     use crate::table_testing::{Fixture, Row, as_it_is, play};
     use crate::testing::{DOMAIN, supervisor};
@@ -408,6 +411,32 @@ mod tests {
                 "done queued",
                 "Arrived Waiting",
             ),
+        ];
+        play(rows);
+    }
+
+    #[test]
+    fn an_owner_who_ignores_the_capacity_is_not_refused() {
+        fn on_a_call(s: &mut Fixture) {
+            s.world.ok(Command::SetLevel { level: IGNORES_CAPACITY });
+            s.set(|settings| settings.overdraft = false);
+            s.assigned();
+        }
+        fn without_calls(s: &mut Fixture) {
+            s.world.ok(Command::SetLevel { level: IGNORES_CAPACITY });
+            s.change(s.a.agent, |settings| settings.channels = [Channel::Chat].into_iter().collect());
+        }
+        fn ordinary(s: &mut Fixture) -> Command {
+            Command::Start(Arrival { owner: Some(s.a), ..arrival(s.voice) })
+        }
+        fn urgent(s: &mut Fixture) -> Command {
+            Command::Start(Arrival { owner: Some(s.a), ignores_capacity: true, ..arrival(s.voice) })
+        }
+        let rows: &[Row] = &[
+            ("no room", on_a_call, ordinary, "NoCapacity assigned", ""),
+            ("no room, ignored", on_a_call, urgent, "done assigned", "Arrived Waiting Assigned"),
+            ("not its channel", without_calls, ordinary, "NotAllowed", ""),
+            ("not its channel, ignored", without_calls, urgent, "done", "Arrived Waiting Assigned"),
         ];
         play(rows);
     }

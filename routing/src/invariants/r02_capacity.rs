@@ -2,6 +2,7 @@
 
 use super::facts;
 use super::{DomainHistory, Promise, SOURCE, Step};
+use crate::command::Arrival;
 use crate::view::OfferView;
 use crate::{Channel, Command, EventKind};
 
@@ -27,19 +28,23 @@ fn check(step: &Step<'_>, _: &DomainHistory) -> Vec<String> {
         let by_a_human = matches!(
             step.entry.request.command,
             Command::Assign { .. }
-                | Command::Start(crate::command::Arrival { owner: Some(_), .. })
+                | Command::Start(Arrival { owner: Some(_), .. })
                 | Command::Transfer { .. }
                 | Command::Consult { .. }
                 | Command::Accept { .. }
                 | Command::Connected { .. }
                 | Command::ChangeWeight { .. }
         ) && step.after.summary.settings.overdraft;
+        let is_urgent = matches!(
+            step.entry.request.command,
+            Command::Start(Arrival { owner: Some(_), ignores_capacity: true, .. })
+        );
         let woken = step.events.iter().any(|event| {
             matches!(&event.kind, EventKind::IdleChanged { agent: of, idle: false, .. } if *of == agent.id)
         });
         // What can be interrupted is laid aside for a call; whether it was offered above the capacity is seen below.
         let firm = facts::counted(step.after, agent, Channel::Voice, |_| false);
-        if firm > capacity && agent.load > before && !by_a_human && !woken {
+        if firm > capacity && agent.load > before && !by_a_human && !is_urgent && !woken {
             broken.push(format!("{}: load {before} became {} of {capacity}", agent.id, agent.load));
         }
     }

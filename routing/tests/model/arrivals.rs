@@ -49,10 +49,12 @@ impl ModelDomain {
         let Subject::Conversation(id) = subject else { unreachable!("it started") };
         self.touchpoints = before;
         self.c(id).queues = queues;
-        if !self.people[&agent].settings.channels.contains(self.convs[&id].channel) {
-            return Err(not_allowed());
+        if !arrival.ignores_capacity {
+            if !self.people[&agent].settings.channels.contains(self.convs[&id].channel) {
+                return Err(not_allowed());
+            }
+            self.needs_room(agent, id)?;
         }
-        self.needs_room(agent, id)?;
         self.give(id, agent, How::Pull, self.weighs(&self.convs[&id]));
         Ok((DoneWhat::Assigned { conversation: id, agent }, subject))
     }

@@ -1,7 +1,7 @@
 //! The feature level that each command needs.
 
 use routing::Command;
-use routing::feature_level::{ARRIVALS, FIRST, RELEASED, SETTINGS, STAYS_WITH_AGENT};
+use routing::feature_level::{ARRIVALS, FIRST, IGNORES_CAPACITY, RELEASED, SETTINGS, STAYS_WITH_AGENT};
 use routing::settings::PickPolicy;
 
 /// Settings that the release changed with a command each.
@@ -33,6 +33,7 @@ pub fn needed(command: &Command) -> u32 {
         }
         Command::Configure { change, .. } => return needed(change).max(RELEASED),
         Command::Start(arrival) if arrival.stays_with_agent => return STAYS_WITH_AGENT,
+        Command::Start(arrival) if arrival.ignores_capacity => return IGNORES_CAPACITY,
         Command::Start(arrival)
             if arrival.owner.is_some() || arrival.accept.is_some() || !arrival.queues.is_empty() =>
         {

@@ -40,8 +40,10 @@ impl ExtendedCommandGenerator {
             Command::Assign { desk, .. } if draw.chance(20) => {
                 let arrival =
                     Arrival::new(TouchpointId::new(desk.agent.domain, draw.number(1, 6)), "c".to_owned());
-                *command =
-                    Command::Start(Arrival { owner: Some(*desk), priority: Some(Priority(1)), ..arrival });
+                let ignores_capacity =
+                    arrival.touchpoint.number.is_multiple_of(2) && desk.agent.number.is_multiple_of(2);
+                let (owner, priority) = (Some(*desk), Some(Priority(1)));
+                *command = Command::Start(Arrival { owner, priority, ignores_capacity, ..arrival });
             }
             _ => {}
         }

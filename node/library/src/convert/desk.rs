@@ -71,6 +71,7 @@ desk_call!(DeskStartRequest, |desk, call| Command::Start(Arrival {
     queues: ids("queues", &call.queues)?,
     weight: read_own(call.weight)?,
     stays_with_agent: call.stays_with_agent,
+    ignores_capacity: call.ignores_capacity,
     ..Arrival::new(id("touchpoint", &call.touchpoint)?, call.customer)
 }));
 desk_call!(AssignRequest, |desk, call| Command::Assign {
