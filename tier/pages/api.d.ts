@@ -3462,6 +3462,10 @@ page: string,
  */
 browser: string,
 /**
+ * Whether an agent calls an emergency number.
+ */
+is_emergency?: boolean,
+/**
  * The ISO code of the visitor's country; optional.
  */
 country: string,

@@ -171,8 +171,29 @@ it("an allowed emergency number is dialled ahead of limits and the recording, an
   await firm.settle();
   await settles(async () => (await callsOf(firm)).map((one) => Boolean(one.call.recording)), [true, false]);
 
-  await ben.call("phones/save", { phone: "301" });
-  await assert.rejects(ben.dial({ number: "112" }), /use another phone now/);
+  const eva = await hire("Eva", "301");
+  await assert.rejects(eva.dial({ number: "112" }), /use another phone now/);
+});
+
+it("an emergency call needs no capacity, and puts another call on hold", async () => {
+  const { firm, trunk, line, hire, reaches } = await trunkCentre(account, { prefixes: ["+346", "2", "112"] });
+  await line.save({ numbers: [{ number: "+34910000002", queue: firm.billing }] });
+  const [ana, ben, eva] = [await hire(), await hire("Ben", "202"), await hire("Eva", "203")];
+  await account.cluster.ctl("set", firm.domain, "overdraft=false");
+  await account.cluster.ctl("update", ana.agent, JSON.stringify({ capacity: 1 }));
+  await assert.rejects(ana.dial({ number: ROSA }), { code: "no_room_for_call" });
+  await reaches(await ana.dial({ number: "112" }), "talking");
+
+  const call = await reaches(await ben.dial({ number: ROSA }), "talking");
+  const emergency = await reaches(await ben.dial({ number: "112" }), "talking");
+  await reaches(call, "held");
+  assert.equal((await ben.dial({ number: "112" })).id, emergency.id);
+  await reaches(emergency, "talking");
+
+  const { id: conversation } = await reaches(await eva.dial({ number: PEPE }), "talking");
+  await eva.call("conferences/invite", { conversation, number: "112" });
+  const shown = () => trunk.dialled.filter(({ number }) => number === "112").map(({ from }) => from);
+  await settles(shown, Array(3).fill(OUR_NUMBER));
 });
 
 it("an agent's call is tried although the trunk fails its check, and refused if the line cannot open", async () => {

@@ -125,7 +125,8 @@ pub(crate) async fn begin_outbound(
     if config.capabilities()?.has_calls {
         call_record::insert(tx, &mut conversation, Direction::Outbound, &desk.0).await?;
     }
-    let start = Start { desk: Some(desk), ..plain_start(tx, config, thread, former)? };
+    let is_emergency = thread.details(tx)?.is_emergency;
+    let start = Start { desk: Some(desk), is_emergency, ..plain_start(tx, config, thread, former)? };
     tracking::begin(tx, thread, &mut conversation, case, Some(&start)).await?;
     fire_started(tx, &conversation, &start).await?;
     outbox::push_start(tx, &conversation, start).await?;

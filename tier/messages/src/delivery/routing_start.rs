@@ -16,7 +16,10 @@ pub struct Start {
     /// A flow's choice, in place of a route. It has ids for its names.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub assignment: Option<Box<Assign>>,
-    /// The cluster's feature level is too low for a call that stays with its agent.
+    /// An agent calls an emergency number, and needs no capacity for it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub follows_session: bool,
+    pub is_emergency: bool,
+    /// The cluster's feature level is too low for a call that stays with its agent, or that ignores the capacity.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_level_low: bool,
 }

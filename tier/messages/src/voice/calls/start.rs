@@ -4,7 +4,7 @@ use crate::accounts::{cluster_config, daily_limits};
 use crate::base::limits::{self, FIELDS_MAX, Fields, NAME_MAX};
 use crate::base::signals::Topic;
 use crate::content::message::{self, Draft};
-use crate::conversations::conversation::{self, Conversation};
+use crate::conversations::conversation::{self, Conversation, Stage};
 use crate::conversations::lifecycle;
 use crate::conversations::threads::{self, Details};
 use crate::customers::address::{Address, Kind, phone};
@@ -146,8 +146,12 @@ pub async fn is_calling(db: &Db, contact: &str, channel: Channel) -> Result<bool
     db.any(sql, args![contact, channel]).await
 }
 
-/// The call that an agent has started or owns, while it is live.
+/// A call that an agent has started or owns, while it is live.
 pub async fn live_of(db: &Db, agent: &str) -> Result<Option<Call>> {
+    Ok(all_live_of(db, agent).await?.pop())
+}
+
+async fn all_live_of(db: &Db, agent: &str) -> Result<Vec<Call>> {
     let sql = format!(
         "SELECT {} FROM call k WHERE ended_at IS NULL AND conversation IN (
             SELECT id FROM conversation WHERE owner = $1 AND owner <> '' AND is_call = 1
@@ -155,10 +159,13 @@ pub async fn live_of(db: &Db, agent: &str) -> Result<Option<Call>> {
             WHERE own.begun_by = $1 AND own.ended_at IS NULL AND c.agent = '')",
         Call::columns("k")
     );
-    db.one(&sql, args![agent]).await
+    db.all(&sql, args![agent]).await
 }
 
 /// Starts an agent's call. While that one is still being set up, the same request gives it again.
+///
+/// Only an emergency number can be dialled during another call, which is then put on hold. It is no consultation of
+/// that call, because the customer could end it by hanging up.
 pub async fn begin_outbound(
     tx: &mut Tx,
     config: &TouchpointConfig,
@@ -166,16 +173,26 @@ pub async fn begin_outbound(
 ) -> Result<StartedCall> {
     let Outgoing { mut contact, number, caller_id, desk, continues } = outgoing;
     tx.exclusively(&format!("calls {}", desk.0)).await?;
-    if let Some(live) = live_of(tx, &desk.0).await? {
+    let mut other_calls = Vec::new();
+    for live in all_live_of(tx, &desk.0).await? {
         let conversation = conversation::get(tx, &live.conversation).await?;
         let dialled = threads::get(tx, &conversation.thread).await?.details(tx)?.reply_to;
-        if live.begun_by == desk.0 && live.answered_at.is_none() && dialled == number.as_str() {
+        let is_answered = live.answered_at.is_some();
+        if live.begun_by == desk.0 && dialled == number.as_str() && (!is_answered || number.is_emergency()) {
             return Ok(StartedCall { conversation, is_new: false });
         }
+        other_calls.push((conversation, is_answered));
+    }
+    if !other_calls.is_empty() && !number.is_emergency() {
         return Err(Error::conflict(wording!(
             "on_a_call",
             "you are on a call: hang up before you make another"
         )));
+    }
+    for (conversation, is_answered) in other_calls {
+        if is_answered && conversation.stage == Stage::Assigned {
+            super::hold(tx, &conversation.id, &desk.0, true).await?;
+        }
     }
     daily_limits::require_agents_call(tx, config, &number, &desk.0).await?;
     let (reply_to, is_emergency) = (number.as_str().to_owned(), number.is_emergency());

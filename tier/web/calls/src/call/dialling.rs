@@ -170,7 +170,9 @@ impl Call {
             let (place, now) = (self.place(role), Instant::now());
             self.shared.dial_rate().take(place, self.calls_per_second(), now).map_err(Cause::Delayed)?;
         }
-        let ring = Ring { to, shown, from: self.caller_id(), with: self.partner_of(role) };
+        // The emergency services have the address of the main number.
+        let from = if number.is_emergency() { None } else { self.caller_id() };
+        let ring = Ring { to, shown, from, with: self.partner_of(role) };
         self.ring_phone(role, ring).await.map_err(|refusal| match refusal {
             voice::Refusal::Forbidden => Cause::Forbidden,
             _ => Cause::Failed,

@@ -232,18 +232,21 @@ fn request(
 }
 
 fn start_request(
-    Start { continues, route, desk, assignment, follows_session }: &Start,
+    Start { continues, route, desk, assignment, is_emergency, is_level_low }: &Start,
     conversation: &Conversation,
 ) -> (&'static str, Value) {
     let Conversation { id, touchpoint, contact, .. } = conversation;
     let mut request =
         json!({ "touchpoint": touchpoint, "customer": contact, "reference": id, "continues": continues });
     // The switchboard watches the agent's phone, which may work while the desk is disconnected.
-    if conversation.is_call && !follows_session {
+    if conversation.is_call && !is_level_low {
         request["stays_with_agent"] = json!(true);
     }
     if let Some((agent, epoch)) = desk {
         (request["agent"], request["epoch"]) = (json!(agent), json!(epoch));
+        if *is_emergency && !is_level_low {
+            request["ignores_capacity"] = json!(true);
+        }
         return ("AgentDesk/Start", request);
     }
     request["priority"] = json!(route.priority);
@@ -272,7 +275,7 @@ async fn classify_refusal(
             return Err(Setback::NotArrived);
         }
         ("FULL", Task::Start(_)) => return Ok(Some(problem.to_string())),
-        ("LEVEL_TOO_LOW", Task::Start(start)) if conversation.is_call => start.follows_session = true,
+        ("LEVEL_TOO_LOW", Task::Start(start)) if conversation.is_call => start.is_level_low = true,
         // The cluster would repeat these refusals for the same id.
         ("REQUEST_TOO_OLD" | "REQUEST_ID_REUSED" | "FULL" | "LEVEL_TOO_LOW" | "QUARANTINED", _) => {}
         _ if problem.is_transient() => return Err(problem.into()),
