@@ -5,8 +5,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { folder, freeAddress, newStore, start, succeed } from "../processes.js";
 
-/** `store` has the store's flags, by default those of a new one; `args` are further ones of the node. */
-export async function securedCluster({ store, args = [] } = {}) {
+/** `store` has the store's flags, by default those of a new one; `args` are further ones of the node, and `env` its variables. */
+export async function securedCluster({ store, args = [], env } = {}) {
   store ??= await newStore({ isMigrated: true });
   const [dir, data, address] = [folder(), folder(), await freeAddress()];
   const file = (name) => join(dir, name);
@@ -28,7 +28,7 @@ export async function securedCluster({ store, args = [] } = {}) {
   const tls = (name) => ["--tls-cert", file(`${name}.crt`), "--tls-key", file(`${name}.key`)];
   const shared = ["--data", data, ...store, ...trust, "--token-signing-key", file("tier.key")];
   const own = ["--listen", address, "--shards", "1", "--token-keys", file("keys.json")];
-  const node = await start(["serve", ...own, ...shared, ...tls("node"), ...args]);
+  const node = await start(["serve", ...own, ...shared, ...tls("node"), ...args], env);
   const ctl = (...words) => succeed("ctl", "--target", address, ...trust, "--token-file", file("token"), ...words);
   const operate = (...words) => succeed("store", ...words, "--data", data, ...store);
   return {

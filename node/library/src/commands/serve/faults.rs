@@ -22,6 +22,9 @@ pub struct FaultArgs {
     /// Supports the next feature level, as the next release would.
     #[arg(long, hide = true)]
     pub rehearse_upgrade: bool,
+    /// Supports only the previous feature level, as a cluster does that is held at it.
+    #[arg(long, hide = true, conflicts_with = "rehearse_upgrade")]
+    pub previous_level: bool,
     /// Allows commands that panic on purpose.
     #[arg(long, hide = true)]
     pub allow_fault_injection: bool,
@@ -34,6 +37,7 @@ pub(super) struct Faults {
     pub(super) lossy_disk: Option<u64>,
     pub(super) skip_sync: bool,
     pub(super) rehearse_upgrade: bool,
+    pub(super) previous_level: bool,
     pub(super) allow_injection: bool,
 }
 
@@ -45,6 +49,7 @@ impl Faults {
             ("--lossy-disk", args.lossy_disk.is_some()),
             ("--skip-sync", args.skip_sync),
             ("--rehearse-upgrade", args.rehearse_upgrade),
+            ("--previous-level", args.previous_level),
             ("--allow-fault-injection", args.allow_fault_injection),
         ];
         if let Some((flag, _)) = flags.iter().find(|(_, given)| *given && !allowed) {
@@ -57,13 +62,20 @@ impl Faults {
             lossy_disk: args.lossy_disk,
             skip_sync: args.skip_sync,
             rehearse_upgrade: args.rehearse_upgrade,
+            previous_level: args.previous_level,
             allow_injection: args.allow_fault_injection,
         })
     }
 
     /// The highest feature level that the node knows.
     pub(super) fn level(&self) -> u32 {
-        if self.rehearse_upgrade { feature_level::REHEARSAL } else { feature_level::LATEST }
+        if self.rehearse_upgrade {
+            feature_level::REHEARSAL
+        } else if self.previous_level {
+            feature_level::LATEST - 1
+        } else {
+            feature_level::LATEST
+        }
     }
 
     /// Says what is on.
@@ -79,6 +91,9 @@ impl Faults {
         }
         if self.rehearse_upgrade {
             tracing::warn!("this node behaves as the next release would: no release can read its data later");
+        }
+        if self.previous_level {
+            tracing::warn!("this node keeps its cluster at the previous feature level");
         }
         if self.allow_injection {
             tracing::warn!("commands that panic on purpose are let through");
