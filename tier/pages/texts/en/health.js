@@ -137,7 +137,7 @@ export const staff = {
   "remedy.missing_audio":
     "If it happens often, ask your operator to check the firewall before the media servers. If the audio comes from another address, they must list its network in media_latch_networks.",
   "remedy.line_without_audio":
-    "Several calls in a row were silent. Ask your operator to open the media servers’ ports to the carrier, and to check media_public_address. If the audio comes from another address, they must list its network in media_latch_networks.",
+    "Several calls in a row were silent. Ask your operator to open the media servers’ ports to the carrier, and to check media_public_address. A load balancer before the line needs separate media servers. If the audio comes from another address, they must list its network in media_latch_networks.",
   "remedy.unusable_audio":
     "Enable G.711 or Opus at the trunk, and match its encryption under “Settings”. If it names a private address for audio, correct its NAT settings, or ask an operator to list the address that its audio comes from in media_latch_networks.",
   "remedy.port_taken":

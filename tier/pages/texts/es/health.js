@@ -141,7 +141,7 @@ export const staff = {
   "remedy.missing_audio":
     "Si ocurre a menudo, pide a quien opera el servidor que revise el cortafuegos de los servidores de audio. Si el audio llega desde otra dirección, debe incluir su red en media_latch_networks.",
   "remedy.line_without_audio":
-    "Varias llamadas seguidas han quedado en silencio. Pide a quien opera el servidor que abra al troncal los puertos de los servidores de audio y revise media_public_address. Si el audio llega desde otra dirección, debe incluir su red en media_latch_networks.",
+    "Varias llamadas seguidas han quedado en silencio. Pide a quien opera el servidor que abra al troncal los puertos de los servidores de audio y revise media_public_address. Un balanceador de carga delante de la línea necesita servidores de audio separados. Si el audio llega desde otra dirección, debe incluir su red en media_latch_networks.",
   "remedy.unusable_audio":
     "Activa G.711 u Opus en el troncal y elige su mismo cifrado en «Ajustes». Si indica una dirección privada para el audio, corrige sus ajustes de NAT o pide a quien opera el servidor que incluya en media_latch_networks la dirección de la que llega su audio.",
   "remedy.port_taken":

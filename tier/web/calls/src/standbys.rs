@@ -58,6 +58,9 @@ impl Standbys {
         }
         self.close_if(tier, |key| !wanted.contains_key(key)).await;
         for (key, (own, active)) in wanted {
+            if !self.open.contains_key(&key) {
+                warn_of_shared_address(tier, &key.touchpoint);
+            }
             let (standby, _) = self.open.entry(key).or_insert_with(|| (Standby::start(own, active), None));
             standby.follow(active);
         }
@@ -102,6 +105,18 @@ impl Standbys {
         for (touchpoint, is_unreachable) in unreachable {
             tier.state::<Metrics>().unreachable(touchpoint, is_unreachable);
         }
+    }
+}
+
+/// Nothing shows whether `sip_address` is this instance's own, as behind NAT, or that of a load balancer.
+fn warn_of_shared_address(tier: &Tier, touchpoint: &str) {
+    if let Some(sip_address) = tier.config.sip_address.filter(|_| tier.media.is_embedded()) {
+        tracing::warn!(
+            touchpoint,
+            %sip_address,
+            "trunks send the audio for an embedded media server to sip_address: if that is a load balancer, \
+             a line that carries audio is silent until you set media_servers"
+        );
     }
 }
 
