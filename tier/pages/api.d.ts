@@ -3462,10 +3462,6 @@ page: string,
  */
 browser: string,
 /**
- * Whether an agent calls an emergency number.
- */
-is_emergency?: boolean,
-/**
  * The ISO code of the visitor's country; optional.
  */
 country: string,
@@ -10868,6 +10864,10 @@ call: Call | null,
  * The number of a call's customer; empty if it is withheld.
  */
 number: string,
+/**
+ * Whether it is an agent's call to an emergency number.
+ */
+is_emergency?: boolean,
 /**
  * Absent for a short time after the upgrade from a release without cases.
  */

@@ -40,10 +40,11 @@ function words(one) {
   const { call, name, transfer, summary } = one;
   const state = stateOf(one);
   const values = { name: isolated(name), phone: directory.phone };
+  const topic = one.hasFailed && summary?.is_emergency ? "emergency_failed" : state;
   const advice =
     transfer && !call?.outcome
       ? fill(word("call_event", transfer.event ?? ""), { name: isolated(transfer.name ?? "") })
-      : fill(word("call_advice", state, ""), values);
+      : fill(word("call_advice", topic, ""), values);
   const number = summary?.number !== name && summary?.number;
   return h(
     "div",

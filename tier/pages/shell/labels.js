@@ -19,12 +19,16 @@ const COUNT_MAX = 999;
 /** The number of things that wait behind a link. @param {number} count */
 export const countBadge = (count) => h("b", "count", count > COUNT_MAX ? `${COUNT_MAX}+` : count);
 
-/** @typedef {{name: string, unverified_name?: string, visitor: number}} Named */
+/** @typedef {{name: string, unverified_name?: string, visitor: number, is_emergency?: boolean}} Named */
 
 /** @param {Named} contact */
-export function nameOf({ name, unverified_name, visitor }) {
+const markOf = ({ is_emergency }) => t(is_emergency ? "emergency_mark" : "unverified");
+
+/** @param {Named} contact */
+export function nameOf(contact) {
+  const { name, unverified_name, visitor } = contact;
   if (name) return name;
-  return unverified_name ? `${unverified_name} ${t("unverified")}` : t("visitor", { number: visitor });
+  return unverified_name ? `${unverified_name} ${markOf(contact)}` : t("visitor", { number: visitor });
 }
 
 /** A PBX has its own wording for some causes, because it is not a provider and has no sign-in. @template {string} Cause @param {Cause} cause */
@@ -33,7 +37,7 @@ export const pbxCause = (cause) => (cause === "credentials" ? "exchange_refuses"
 /** The same for one line: a long name is cut, and its mark is not. @param {Named} contact */
 export function clippedName(contact) {
   if (contact.name || !contact.unverified_name) return nameOf(contact);
-  return h("span", "marked", h("span", "clip", contact.unverified_name), " ", h("small", {}, t("unverified")));
+  return h("span", "marked", h("span", "clip", contact.unverified_name), " ", h("small", {}, markOf(contact)));
 }
 
 /** @param {{name: string}} person @param {string} [picture] */

@@ -31,7 +31,9 @@ it("files a known number under its contact, and calls a new number or an extensi
 
 it("the desk has a dial pad, its search offers to call, and an emergency call is announced", needsBrowser, async () => {
   const firm = await centre();
-  const ana = await (await agentAt(firm, "Ana", "204")).page("/desk");
+  // The simulated phone with this ending is busy.
+  const agent = await agentAt(firm, "Ana", "2486");
+  const ana = await agent.page("/desk");
   const dialog = ana.getByRole("dialog", { name: "Call a number" });
   await press(ana, "Call a number");
   await fill(dialog, { Number: "911" });
@@ -56,6 +58,10 @@ it("the desk has a dial pad, its search offers to call, and an emergency call is
   await ana.locator(".finder").getByRole("searchbox").fill("112");
   await press(ana, /^Call .112.$/);
   await submit(ana, {}, "Call");
-  await see(ana.getByRole("region", { name: "Call", exact: true }), /On a call with .112/);
+  const bar = ana.getByRole("region", { name: "Call", exact: true });
+  await see(bar, /use another phone now/);
+  await agent.call("phones/save", { phone: "204" });
+  await press(bar, "Call again");
+  await see(bar, /On a call with .112 \(emergency\)/);
   await see(admin.locator(".notice"), /Ana. dialled an emergency number/);
 });

@@ -53,7 +53,7 @@ pub struct Details {
     pub caller_id: String,
     /// Whether an agent calls an emergency number.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[ts(as = "Option<bool>", optional)]
+    #[ts(skip)]
     pub is_emergency: bool,
     /// The ISO code of the visitor's country; optional.
     pub country: String,

@@ -82,6 +82,10 @@ pub struct Summary {
     pub call: Option<Call>,
     /// The number of a call's customer; empty if it is withheld.
     pub number: String,
+    /// Whether it is an agent's call to an emergency number.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[ts(as = "Option<bool>", optional)]
+    pub is_emergency: bool,
     /// Absent for a short time after the upgrade from a release without cases.
     pub case: Option<CaseLabel>,
 }
@@ -466,6 +470,7 @@ impl Summary {
         Self {
             online_status: store.online_status().of(&conversation.thread).filter(|_| is_attended),
             number: if call.is_some() { details.reply_to.clone() } else { String::new() },
+            is_emergency: details.is_emergency,
             call,
             conversation,
             unverified_name: details.unverified_name(),

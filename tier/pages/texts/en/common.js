@@ -430,6 +430,7 @@ export const staff = {
   contact: "Contact",
   visitor: "Visitor {number}",
   unverified: "(unverified)",
+  emergency_mark: "(emergency)",
   search_contacts: "Search by name, number or address",
   link: "Link",
   kind: "Type",

@@ -299,6 +299,7 @@ export const staff = {
   "call_says.browser_unreached": "Your browser’s audio did not connect",
   "call_says.refused": "The call was refused",
   "call_says.interrupted": "The call was interrupted",
+  "call_advice.emergency_failed": "If you still need help, use another phone now.",
   "call_advice.ringing_agent": "Pick it up to talk to {name}.",
   "call_advice.held": "You cannot hear each other.",
   "call_advice.held_at_phone": "Resume the call there.",

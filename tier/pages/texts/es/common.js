@@ -437,6 +437,7 @@ export const staff = {
   contact: "Contacto",
   visitor: "Visitante {number}",
   unverified: "(sin verificar)",
+  emergency_mark: "(emergencia)",
   search_contacts: "Buscar por nombre, número o dirección",
   link: "Enlace",
   kind: "Tipo",

@@ -295,6 +295,7 @@ export const staff = {
   "call_says.browser_unreached": "El audio de tu navegador no se ha conectado",
   "call_says.refused": "La llamada se ha rechazado",
   "call_says.interrupted": "La llamada se ha interrumpido",
+  "call_advice.emergency_failed": "Si aún necesitas ayuda, usa otro teléfono ahora.",
   "call_advice.ringing_agent": "Descuelga para hablar con {name}.",
   "call_advice.held": "No te oye, ni tú le oyes.",
   "call_advice.held_at_phone": "Retoma la llamada en él.",
