@@ -66,7 +66,7 @@ describe("spoken flows", needsPhones(), () => {
     const heard = await dial(rosa, line);
     await until(() => heard().length > 0);
     await rosa.press("1");
-    assert.equal(pathOf(await runOf(copy)), "Welcome>next Main menu>Agent Support");
+    assert.equal(pathOf(await runOf(copy)), "Welcome>next Which number>otherwise Main menu>Agent Support");
   });
 
   it("makes audio when a line gets a flow, and at each publication, also for sub-flows and translations", async () => {
