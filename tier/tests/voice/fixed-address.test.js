@@ -30,6 +30,8 @@ describe("a trunk with a fixed address", { ...needsPostgres, ...needsPhones() },
     const instances = [];
     for (const ip of ["127.0.0.2", "127.0.0.3", "127.0.0.4"]) {
       const forCalls = ["--webhook-networks", "127.0.0.0/8", "--sip-listen", ip];
+      // Of two instances with this flag, at least one is a standby.
+      if (instances.length) forCalls.push("--sip-address", ip);
       instances.push(Object.assign(await start(["web", "--web", await freeAddress(), ...shared, ...forCalls]), { ip }));
     }
     const account = await setUp(instances[0].web, await instances[0].link());
@@ -38,6 +40,7 @@ describe("a trunk with a fixed address", { ...needsPostgres, ...needsPhones() },
     const line = await voiceLine(firm, { is_enabled: true, ...settings });
     const hasPort = (instance) => portsOf(instance).includes(`udp ${PORT}`);
     await until(() => instances.every(hasPort));
+    await until(() => instances.some(({ output }) => output.includes("is silent until you set media_servers")));
     await Promise.all(instances.map(callAt));
     await hasCalls(firm, ...Array(3).fill("abandoned by customer"));
 
