@@ -90,7 +90,7 @@ PACKAGING_TESTS = pytest(
     "packaging/tests",
     after=[BUILD],
     uses=[
-        *(tools.DPKG, tools.SKOPEO, tools.BUBBLEWRAP, tools.BUSYBOX),
+        *(tools.DPKG, tools.SKOPEO, tools.COSIGN, tools.REGISTRY, tools.BUBBLEWRAP, tools.BUSYBOX),
         *(tools.CURL, tools.IPROUTE, tools.POSTGRESQL, tools.PROCPS),
     ],
 )

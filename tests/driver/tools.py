@@ -15,6 +15,15 @@ BUBBLEWRAP = Tool("bubblewrap", ["bwrap"], apt="bubblewrap", dnf="bubblewrap")
 BUSYBOX = Tool("BusyBox", ["busybox"], apt="busybox", dnf="busybox")
 DPKG = Tool("dpkg's tools", ["dpkg-deb", "dpkg-shlibdeps"], apt="dpkg-dev")
 SKOPEO = Tool("skopeo", ["skopeo"], apt="skopeo", dnf="skopeo")
+# Versions 3.0.0 to 3.0.4 cannot verify an image in a folder.
+COSIGN = Tool("cosign", ["cosign"], [Conda("cosign=2.6")], by_hand="micromamba install -c conda-forge cosign=2.6")
+REGISTRY = Tool(
+    "an image registry",
+    ["docker-registry"],
+    [Unpacked("docker-registry")],
+    apt="docker-registry",
+    service="docker-registry",
+)
 CHROMIUM = Tool("Chromium", ["chromium-headless-shell"], apt="chromium-headless-shell fonts-inter", variable="CHROMIUM")
 FIREFOX = Tool("Firefox", ["firefox"], apt="firefox-esr", dnf="firefox", variable="FIREFOX")
 
