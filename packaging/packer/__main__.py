@@ -8,6 +8,7 @@ import tempfile
 from pathlib import Path
 
 from . import archive, components, crates, deb, image, licences, prefix, programs, tarball
+from .cosign import Key
 from .programs import Selection
 from .release import Release
 from .shell import PACKAGING, ROOT, Refusal, require_tools
@@ -18,6 +19,7 @@ class Options(argparse.Namespace):
     output: Path
     object_store: bool
     maintainer: str
+    key: str | None
     licences_only: bool
 
 
@@ -30,12 +32,14 @@ def parse() -> Options:
     add("--output", type=Path, metavar="DIR", default=ROOT / "target/dist", help="default: target/dist")
     add("--object-store", action="store_true", help="with the feature for backups in object stores")
     add("--maintainer", metavar="'NAME <ADDRESS>'", default="Centralita's maintainers", help="of the Debian package")
+    add("--key", help="sign the checksums and the image with this key of cosign; its password is COSIGN_PASSWORD")
     add("--licences-only", action="store_true", help="write only the third-party licences, as the Dockerfile does")
     return parser.parse_args(namespace=Options())
 
 
 def package(options: Options, selection: Selection) -> None:
     require_tools()
+    key = None if options.key is None else Key.checked(options.key)
     release = Release.of_checkout()
     options.output.mkdir(parents=True, exist_ok=True)
     linked = crates.linked(selection)
@@ -47,6 +51,7 @@ def package(options: Options, selection: Selection) -> None:
         texts, root, tree, made = work / "licences", work / "root", work / "prefix", work / "made"
         made.mkdir()
         component_list = made / f"{release.stem}.cdx.json"
+        image_signature, checksums_signature = made / f"{release.stem}.oci.sig.tar", made / "SHA256SUMS.sig"
 
         licences.write(linked, texts)
         shipped = image.assemble_root(built, texts, root)
@@ -54,18 +59,28 @@ def package(options: Options, selection: Selection) -> None:
         prefix.assemble(shipped, texts, component_list, tree)
         archive.write(release, tree, work, made)
         deb.write(release, options.maintainer, tree, work, made)
-        image.write(release, root, work, made)
+        manifest = image.write(release, root, work, made)
+        if key:
+            image.write_signature(release, manifest, key, work, image_signature)
         prefix.install(PACKAGING / "compose.yaml", made / "compose.yaml")
-        write_checksums(made)
+        checksums = write_checksums(made)
+        if key:
+            checksums_signature.write_text(key.sign(checksums))
 
         # Only now, so that a failed run leaves the former packages whole.
+        for signature in (image_signature, checksums_signature):
+            (options.output / signature.name).unlink(missing_ok=True)
         for file in sorted(made.iterdir()):
             print(shutil.move(file, options.output / file.name))
+    if not key:
+        print("./package: the packages are unsigned: give --key to sign them", file=sys.stderr)
 
 
-def write_checksums(folder: Path) -> None:
+def write_checksums(folder: Path) -> Path:
     lines = [f"{tarball.sha256(file)}  {file.name}\n" for file in sorted(folder.iterdir())]
-    (folder / "SHA256SUMS").write_text("".join(lines))
+    checksums = folder / "SHA256SUMS"
+    checksums.write_text("".join(lines))
+    return checksums
 
 
 def main() -> None:
