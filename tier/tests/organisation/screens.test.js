@@ -10,6 +10,7 @@ import { companyWithClock } from "../harness/clock.js";
 import { company, PASSWORD, signIn, user } from "../harness/company.js";
 import { until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
+import { publish } from "../knowledge/library.js";
 
 const account = sharedAccount();
 const MINUTE_MS = 60_000;
@@ -181,10 +182,14 @@ describe("each role's screens open without a refused request", needsBrowser, () 
 describe("the menu", needsBrowser, () => {
   it("follows a change of rights, and without any leaves a way to sign out", async () => {
     const firm = await company(account);
+    await publish(firm.admin, { title: "Refunds", body: "Ask first.", audience: "staff" });
     const sam = await holderOf(firm);
     const page = await sam.page("/live");
     await see(page, "Ask an administrator to give you a role");
     await assertAccessible(page);
+    await press(page, "Account");
+    await see(page, "This browser");
+    await page.keyboard.press("Escape");
     const change = { people: [sam.id], assignment: inDomain(firm, "planner") };
     await firm.admin.call("people/add-role", change);
     await page.getByRole("heading", { name: "Live", level: 1 }).waitFor();

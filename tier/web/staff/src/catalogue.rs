@@ -15,7 +15,7 @@ const AT_ONCE_MAX: u32 = 8;
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
-        []:
+        AnyRight:
             "references/used-by" => used_by,
             "references/broken-in" => broken_in;
         [ManageSettings]:

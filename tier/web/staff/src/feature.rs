@@ -2,9 +2,9 @@
 
 use axum::response::Response;
 use futures::future::BoxFuture;
-use messages::organisation::rights::Right;
 #[cfg(debug_assertions)]
 use web_base::api::typescript::Types;
+use web_base::auth::needs::Needs;
 use web_base::http::Input;
 use web_base::{Caller, Result};
 use web_catalogue::Kind;
@@ -28,8 +28,7 @@ pub(crate) struct Feature {
 
 pub struct Endpoint {
     pub name: &'static str,
-    /// With none, being signed in is enough.
-    pub rights: &'static [Right],
+    pub needs: Needs,
     pub(crate) run: for<'a> fn(&'a Caller, Input) -> BoxFuture<'a, Result<Response>>,
     #[cfg(debug_assertions)]
     pub(crate) declare: fn(&mut Types),
@@ -45,11 +44,18 @@ pub(crate) fn declare<Request: ts_rs::TS + 'static, Answer: ts_rs::TS + 'static>
     types.endpoint::<Request, Answer>("Calls", name);
 }
 
+/// A list of rights, `AnyRight` or `OwnAccount`. An empty list does not compile, so that no endpoint is open by oversight.
+macro_rules! needs {
+    ([$($right:expr),+ $(,)?]) => { web_base::auth::needs::Needs::OneOf(&[$($right),+]) };
+    ($other:ident) => { web_base::auth::needs::Needs::$other };
+}
+pub(crate) use needs;
+
 macro_rules! endpoints {
     ($($rights:tt: $($name:literal => $handler:path),+;)+) => {
         &[$($($crate::feature::Endpoint {
             name: $name,
-            rights: &$rights,
+            needs: $crate::feature::needs!($rights),
             run: |caller, input| {
                 Box::pin(async move { Ok(web_base::http::reply(&$handler(caller, input.read()?).await?)) })
             },

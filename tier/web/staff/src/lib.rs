@@ -35,6 +35,7 @@ use messages::organisation::rights::Right;
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::Nothing;
+use web_base::auth::needs::Needs;
 use web_base::http::page::{Entry, Page};
 use web_base::http::{self, BODY_MAX, FILE_BODY_MAX, Request};
 
@@ -102,7 +103,7 @@ pub async fn handle(Path(name): Path<String>, mut request: Request) -> Result<Re
     request.check_origin()?;
     let mut caller = Caller::of(&request).await?;
     let (feature, own) = find(&name);
-    caller.require_any(own.map_or_else(|| cluster_proxy::rights(&name), |endpoint| Ok(endpoint.rights))?)?;
+    caller.check(own.map_or_else(|| cluster_proxy::rights(&name).map(Needs::OneOf), |own| Ok(own.needs))?)?;
     request.sender = http::Client::user(&caller.user);
     let is_large = feature.with_large_body.contains(&name.as_str());
     let input = request.input(if is_large { FILE_BODY_MAX } else { BODY_MAX }).await?;

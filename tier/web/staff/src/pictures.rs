@@ -13,7 +13,7 @@ use web_base::{Problem, Result};
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
-        []:
+        OwnAccount:
             "me/picture" => set_own;
         [ManagePeople]:
             "people/picture" => set_for_person;

@@ -1,53 +1,65 @@
 //! Generates and checks the tier's part of `docs/reference/access.md`.
 
-use messages::organisation::rights::Right::{self, *};
+use messages::organisation::rights::Right::*;
 use messages::organisation::roles::BuiltInRole;
+use web_base::auth::needs::Needs::{self, AnyRight, OneOf, OwnAccount};
 use web_staff::{all_endpoints, cluster_proxy, is_audited};
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/access.md");
 /// Routes that no table in the code lists, and whether they are audited. All screens share one page.
-const ROUTES: &[(&str, &[Right], bool)] = &[
-    ("/ /desk /cases /live /history /quality /reports /planning /contacts /people /flows", &[], false),
-    ("/admin /schedule /knowledge /api/socket /api/directory/HASH", &[], false),
-    ("/api/download/file /api/download/original /api/html", &[UseDesk, ViewConversations], false),
-    ("/api/oauth/start", &[ManageTouchpoints], false),
-    ("/api/live/socket", &[ViewLive], false),
-    ("/api/download/transcript", &[UseDesk, ViewConversations], true),
-    ("/api/reports/file", &[ViewOwnReports, ViewReports], true),
-    ("/api/download/history", &[ExportConversations], true),
-    ("/api/download/set-aside", &[ManageSetAside], true),
-    ("/api/download/people", &[ManagePeople], true),
-    ("/api/download/queues", &[ManageRouting], true),
-    ("/api/download/templates", &[ManageTemplates], true),
-    ("/api/download/person /api/download/contacts", &[ManageCustomerData], true),
+const ROUTES: &[(&str, Needs, bool)] = &[
+    ("/ /desk /cases /live /history /quality /reports /planning /contacts /people /flows", OwnAccount, false),
+    ("/admin /schedule /knowledge /api/socket /api/directory/HASH", OwnAccount, false),
+    ("/api/download/file /api/download/original /api/html", OneOf(&[UseDesk, ViewConversations]), false),
+    ("/api/article-pictures/ARTICLE/ID", AnyRight, false),
+    ("/api/download/sample-people /api/download/sample-queues /api/download/sample-cases", AnyRight, false),
+    ("/api/download/sample-contacts /api/download/sample-templates", AnyRight, false),
+    ("/api/recording-audio/CONVERSATION/KIND", OneOf(&[UseDesk, ViewConversations]), false),
+    ("/api/download/cases", OneOf(&[ExportConversations]), true),
+    ("/api/oauth/start", OneOf(&[ManageTouchpoints]), false),
+    ("/api/live/socket", OneOf(&[ViewLive]), false),
+    ("/api/download/transcript", OneOf(&[UseDesk, ViewConversations]), true),
+    ("/api/reports/file", OneOf(&[ViewOwnReports, ViewReports]), true),
+    ("/api/download/history", OneOf(&[ExportConversations]), true),
+    ("/api/download/set-aside", OneOf(&[ManageSetAside]), true),
+    ("/api/download/people", OneOf(&[ManagePeople]), true),
+    ("/api/download/queues", OneOf(&[ManageRouting]), true),
+    ("/api/download/templates", OneOf(&[ManageTemplates]), true),
+    ("/api/download/person /api/download/contacts", OneOf(&[ManageCustomerData]), true),
 ];
 
-/// Without rights, the request is an app's.
-fn row(request: &str, rights: Option<&[Right]>, audited: bool) -> String {
-    let may = |role: BuiltInRole| {
-        rights.is_some_and(|rights| rights.is_empty() || rights.iter().any(|right| role.rights().has(*right)))
+/// Without needs, the request is an app's.
+fn row(request: &str, needs: Option<Needs>, audited: bool) -> String {
+    let may = |role: BuiltInRole| match needs {
+        Some(OneOf(rights)) => rights.iter().any(|right| role.rights().has(*right)),
+        Some(AnyRight | OwnAccount) => true,
+        None => false,
     };
     let roles = [BuiltInRole::Agent, BuiltInRole::Supervisor, BuiltInRole::Administrator].map(may);
-    let cells = roles.into_iter().chain([rights.is_none(), audited]);
+    let cells = roles.into_iter().chain([needs.is_none(), audited]);
     let cells: Vec<&str> = cells.map(|yes| if yes { "yes" } else { "–" }).collect();
-    let words: Vec<String> =
-        rights.unwrap_or_default().iter().map(|right| format!("`{}`", right.word())).collect();
-    let needed = if words.is_empty() { "–".to_owned() } else { words.join(" or ") };
+    let needed = match needs {
+        Some(OneOf(rights)) => {
+            Vec::from_iter(rights.iter().map(|right| format!("`{}`", right.word()))).join(" or ")
+        }
+        Some(AnyRight) => "any".to_owned(),
+        Some(OwnAccount) | None => "–".to_owned(),
+    };
     format!("| `{request}` | {} | {needed} |\n", cells.join(" | "))
 }
 
 fn table() -> String {
     let mut table = "| request | agent | supervisor | administrator | app | audit log | right |\n".to_owned();
     table += "| --- | --- | --- | --- | --- | --- | --- |\n";
-    for (paths, rights, audited) in ROUTES {
-        table.extend(paths.split(' ').map(|path| row(&format!("GET {path}"), Some(rights), *audited)));
+    for (paths, needs, audited) in ROUTES {
+        table.extend(paths.split(' ').map(|path| row(&format!("GET {path}"), Some(*needs), *audited)));
     }
-    table += &row("POST /api/uploads", Some(&[UseDesk, ManageConversations]), false);
-    let endpoint =
-        |name: &str, rights: &[Right]| row(&format!("POST /api/{name}"), Some(rights), is_audited(name));
-    table.extend(all_endpoints().map(|own| endpoint(own.name, own.rights)));
+    table += &row("POST /api/uploads", Some(OneOf(&[UseDesk, ManageConversations])), false);
+    let endpoint = |name: &str, needs| row(&format!("POST /api/{name}"), Some(needs), is_audited(name));
+    table.extend(all_endpoints().map(|own| endpoint(own.name, own.needs)));
     for (rights, service, methods) in cluster_proxy::METHODS {
-        table.extend(methods.split(' ').map(|method| endpoint(&format!("{service}/{method}"), rights)));
+        table
+            .extend(methods.split(' ').map(|method| endpoint(&format!("{service}/{method}"), OneOf(rights))));
     }
     for service in web_services::apps::API.services() {
         table.extend(

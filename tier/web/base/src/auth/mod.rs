@@ -3,4 +3,5 @@
 pub mod access;
 pub mod caller;
 mod granting;
+pub mod needs;
 mod original;

@@ -10,7 +10,7 @@ use crate::feature::{Feature, endpoints};
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
-        []:
+        OwnAccount:
             "me/second-factor" => second_factor::get,
             "me/second-factor/start" => second_factor::start,
             "me/second-factor/confirm" => second_factor::confirm,

@@ -20,7 +20,7 @@ use messages::organisation::rights::Right::{
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
-        []:
+        OwnAccount:
             "phones/save" => dialling::save_phone;
         [UseDesk]:
             "templates/approved" => provider_templates::list,

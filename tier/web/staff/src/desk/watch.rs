@@ -19,6 +19,7 @@ use web_base::Caller;
 use web_base::Result;
 use web_base::api::answers;
 use web_base::audit;
+use web_base::auth::access::READING_RIGHTS;
 
 answers! {
     /// A watched conversation, with the messages that the page lacks.
@@ -120,6 +121,8 @@ impl Watch {
 
     pub(crate) async fn read(&mut self, caller: &Caller) -> Result<(Box<ThreadView>, Span)> {
         self.open_thread = None;
+        // Ahead of the lookup, whose refusal would tell whether the conversation exists.
+        caller.require_any(&READING_RIGHTS)?;
         let store = &caller.store().with_cached_rows();
         let summary = match std::mem::take(&mut self.is_owned) {
             true => desk_summaries::followed(store, &self.conversation).await?,

@@ -64,18 +64,23 @@ impl Personal {
         let grants = caller.permissions.grants();
         let is_open =
             |domain: &&Domain| caller.user.is_listed_in(&domain.id) || grants.has_role_in(&domain.id);
+        // Of a domain in which the user has no right, the page gets only the name.
+        let shown = |domain: &Domain| match caller.is_staff_of(&domain.id) {
+            true => domain.clone(),
+            false => Domain { settings: Default::default(), ..domain.clone() },
+        };
         Ok(Self {
             user: caller.user.clone(),
             rights: caller.permissions.areas(),
             signature: signatures::get(store, &caller.user.id).await?,
             picture: pictures::of_user(store, &caller.user.id).await?,
             agent: caller.agent().to_owned(),
-            domain: caller.domain.clone(),
+            domain: shown(&caller.domain),
             domains: domains::cached_list(store, &caller.user.account)
                 .await?
                 .iter()
                 .filter(is_open)
-                .cloned()
+                .map(shown)
                 .collect(),
             lines: phone_lines::list(caller, &shared.phone_lines).await?,
             phone: phones::of_user(store, &caller.user.id).await?.typed,
@@ -102,7 +107,7 @@ impl Personal {
             } else {
                 None
             },
-            has_companies: companies::exist(store, &caller.user.account).await?,
+            has_companies: caller.is_staff() && companies::exist(store, &caller.user.account).await?,
             swap_offers: if shared.common().has_published_week && !caller.agent().is_empty() {
                 Some(workforce::requests::swaps::count_offers(store, caller.agent()).await?)
             } else {

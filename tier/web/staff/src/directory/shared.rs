@@ -1,4 +1,4 @@
-//! The part of the directory that is the same for all users of a domain. An instance builds and compresses it once, and
+//! The part of the directory that is the same for all staff of a domain. An instance builds and compresses it once, and
 //! browsers keep it by its hash.
 
 use crate::connections;
@@ -136,7 +136,34 @@ impl Shared {
         if changes_directory(caller) { Self::read(caller).await } else { Self::cached(caller).await }
     }
 
+    /// For a user without any right. A page works with it, and has nothing to show.
+    fn empty() -> Arc<Self> {
+        let none = || json(&[(); 0]);
+        let common = Common {
+            queues: none(),
+            touchpoints: none(),
+            teams: none(),
+            statuses: Vec::new(),
+            apps: none(),
+            inbox_channels: Vec::new(),
+            crms: Vec::new(),
+            searches_messages: false,
+            fields: Vec::new(),
+            has_sla_policies: false,
+            has_scorecards: false,
+            assistance: None,
+            has_articles: false,
+            has_forecast: false,
+            has_published_week: false,
+            rules: definitions::Usage { has_rules: false, has_manual_rules: false },
+        };
+        Self::new(Document { common, capability_sets: Vec::new(), senders: BTreeMap::new() }, &[])
+    }
+
     async fn cached(caller: &Caller) -> Result<Arc<Self>> {
+        if !caller.is_staff() {
+            return Ok(Self::empty());
+        }
         let (store, domain) = (caller.store(), &caller.domain.id);
         let cache = store.memory::<SignalledValues<String, Arc<Self>>>();
         let place = cache.place(domain, LIFE, || store.subscribe(Topic::Directory(domain)));
@@ -173,16 +200,19 @@ impl Shared {
             has_published_week: workforce::my_week::has_published_week(store, domain).await?,
             rules: definitions::usage(store, domain).await?,
         };
-        let document = Document { common, capability_sets, senders };
+        Ok(Self::new(Document { common, capability_sets, senders }, &configs))
+    }
+
+    fn new(document: Document, configs: &[TouchpointConfig]) -> Arc<Self> {
         let json = http::json(&document);
-        Ok(Arc::new(Self {
+        Arc::new(Self {
             hash: encryption::hash(&json),
             phone_lines: configs.iter().filter(|config| config.calls().is_some()).cloned().collect(),
             document,
             json,
             gzip: OnceLock::new(),
             carriage: OnceLock::new(),
-        }))
+        })
     }
 
     pub(super) fn common(&self) -> &Common {
@@ -228,7 +258,10 @@ fn capabilities_of(configs: &[TouchpointConfig]) -> Result<(Vec<CapabilitySet>, 
 pub async fn serve(Path(hash): Path<String>, request: Request) -> Result<Response> {
     let caller = Caller::of(&request).await?;
     let mut shared = Shared::cached(&caller).await?;
-    if shared.hash != hash && caller.tier.limiter.take(FRESH_READINGS, &caller.user.id).is_ok() {
+    if shared.hash != hash
+        && caller.is_staff()
+        && caller.tier.limiter.take(FRESH_READINGS, &caller.user.id).is_ok()
+    {
         shared = Shared::read(&caller).await?;
     }
     let cache = if shared.hash == hash { "private, max-age=604800, immutable" } else { "no-store" };

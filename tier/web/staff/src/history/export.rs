@@ -15,6 +15,7 @@ use messages::organisation::rights::Right;
 use reports::exports::times::{self, Times};
 use web_base::Caller;
 use web_base::auth::access::READING_RIGHTS;
+use web_base::auth::needs::Needs;
 use web_base::http::{Request, download, no_such_endpoint};
 use web_base::{Problem, Result};
 use web_services::imports::{self, export};
@@ -51,6 +52,7 @@ async fn respond(request: &Request, caller: &Caller, what: &str) -> Result<Respo
         return Ok(table(export::all(kind, &store, &cluster, &caller.domain).await?));
     }
     if let Some(kind) = what.strip_prefix("sample-").and_then(imports::Kind::from_word) {
+        caller.check(Needs::AnyRight)?;
         return Ok(table(export::sample(kind)));
     }
     if what == "set-aside" {

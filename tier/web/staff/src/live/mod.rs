@@ -25,7 +25,7 @@ use web_base::api::{Nothing, answers, requests};
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
-        []:
+        AnyRight:
             "agents" => agents;
         [UseDesk, ManageConversations]:
             "agents/load" => staffing::available;

@@ -19,7 +19,7 @@ use messages::organisation::rights::Right::{
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
-        []:
+        OwnAccount:
             "me/password" => users::change_password,
             "me/signature" => users::save_signature,
             "me/sessions" => users::sessions,

@@ -12,7 +12,7 @@ use web_catalogue::Kind;
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
-        []:
+        AnyRight:
             "templates" => desk_settings::templates;
         [ManageTemplates]:
             "templates/save" => desk_settings::save_template,

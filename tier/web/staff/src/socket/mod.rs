@@ -27,6 +27,8 @@ use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep, sleep_until, timeout_at};
 use tracing::{Instrument, Span};
 use web_base::Caller;
+use web_base::auth::access::READING_RIGHTS;
+use web_base::auth::needs::Needs;
 use web_base::http::Request;
 use web_base::http::socket::{self, Socket, Throttle};
 use web_base::{Problem, Result};
@@ -300,6 +302,9 @@ impl Window {
     }
 
     async fn show_mentions(&mut self) -> Result {
+        if !self.caller.meets(Needs::OneOf(&READING_RIGHTS)) {
+            return Ok(());
+        }
         let Caller { domain, user, .. } = &self.caller;
         let unseen =
             messages::conversations::mentions::unseen(self.caller.store(), &domain.id, &user.id).await?;

@@ -1,6 +1,7 @@
 //! Tells a window's socket when its user's parties change.
 
 use messages::base::signals::{Subscription, Topic};
+use messages::organisation::rights::Right;
 use web_base::Caller;
 use web_base::Result;
 use web_calls::browser::page::{self, BrowserParty};
@@ -14,6 +15,9 @@ pub(crate) struct PhoneFeed {
 
 impl PhoneFeed {
     pub(crate) fn start(&mut self, caller: &Caller) {
+        if !caller.has(Right::UseDesk) && !caller.has(Right::MonitorCalls) {
+            return;
+        }
         self.signals.get_or_insert_with(|| {
             Box::new(caller.store().subscribe(Topic::Phone(&caller.user.id)).one_of_many())
         });

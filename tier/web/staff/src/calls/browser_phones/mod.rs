@@ -1,4 +1,4 @@
-//! The endpoints of the phone in the browser. They need no right, because each acts only on the caller's own phone.
+//! The endpoints of the phone in the browser. Each acts only on the caller's own phone.
 
 mod feed;
 
@@ -21,12 +21,13 @@ const CONNECTIONS: Rate = Rate(120, "audio connections");
 
 pub(super) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
-        []:
+        OwnAccount:
             "browser-phone/save" => save,
+            "browser-phone/hang-up" => hang_up;
+        [Right::UseDesk, Right::MonitorCalls]:
             "browser-phone/parties" => parties,
             "browser-phone/connect" => connect,
             "browser-phone/answer" => answer,
-            "browser-phone/hang-up" => hang_up,
             "browser-phone/press" => press,
             "browser-phone/echo" => start_echo;
     },

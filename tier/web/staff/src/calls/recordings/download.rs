@@ -11,6 +11,7 @@ use messages::voice::recordings::{Kind, Recording};
 use std::ops::Range;
 use web_base::Caller;
 use web_base::audit::note_reading;
+use web_base::auth::access::READING_RIGHTS;
 use web_base::http::{Client, Request, download, in_pieces};
 use web_base::{Problem, Result};
 
@@ -21,6 +22,7 @@ const SAME_PLAYING_MS: i64 = 600_000;
 
 pub async fn serve(Path((id, kind)): Path<(String, String)>, request: Request) -> Result<Response> {
     let caller = Caller::of(&request).await?;
+    caller.require_any(&READING_RIGHTS)?;
     let id = ConversationId::from(id);
     let kind = Kind::from_word(&kind).ok_or_else(|| Problem::unknown("recording"))?;
     let recording = access::playable(&caller, &id, kind).await?;

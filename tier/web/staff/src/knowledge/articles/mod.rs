@@ -21,7 +21,7 @@ use web_base::{Problem, Result};
 
 pub(super) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
-        []:
+        AnyRight:
             "knowledge/published" => reading::list,
             "knowledge/published/categories" => reading::categories,
             "knowledge/published/get" => reading::get;

@@ -9,6 +9,7 @@ use axum::response::Response;
 use messages::organisation::rights::Right::{PublishArticles, WriteArticles};
 use web_base::Caller;
 use web_base::api::{Id, requests};
+use web_base::auth::needs::Needs;
 use web_base::http::{Client, Request};
 use web_base::{Problem, Result};
 use web_services::knowledge::pictures::send;
@@ -34,9 +35,10 @@ pub(super) fn path(domain: &str, article: i64, id: &str) -> String {
     format!("/api/article-pictures/{article}/{id}?domain={domain}")
 }
 
-/// Serves a picture to a signed-in user.
+/// Serves a picture to the workspace's staff.
 pub async fn serve(Path((article, id)): Path<(String, String)>, mut request: Request) -> Result<Response> {
     let caller = Caller::of(&request).await?;
+    caller.check(Needs::AnyRight)?;
     request.sender = Client::user(&caller.user);
     let article = article.parse().map_err(|_| Problem::unknown("file"))?;
     let sees_drafts = caller.has(WriteArticles) || caller.has(PublishArticles);
