@@ -5,14 +5,18 @@ use crate::{Dimension, Key};
 use messages::accounts::cluster_config::{self, Kind, Resource};
 use messages::cases::policies;
 use messages::customers::custom_fields::{self, Field};
+use messages::organisation::rights::Right;
 use messages::organisation::statuses::{self, Status};
 use messages::organisation::teams;
 use messages::self_service::{bots, flows};
+use messages::sql::Value;
 use messages::{Db, Result};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Further companies are reached by clicking a row that is grouped by company.
 const COMPANIES_MAX: usize = 2_000;
+/// So many of an account's latest cases are searched for the companies of some queues or teams.
+const LATEST_CASES: usize = 20_000;
 
 impl Reader<'_> {
     /// The values within the user's rights, by dimension. Deleted queues, agents and touchpoints come last.
@@ -48,10 +52,7 @@ impl Reader<'_> {
             field.listed_values().iter().map(|value| field.report_key(value)).collect::<Vec<_>>()
         };
         let field_values: BTreeSet<String> = fields.iter().flat_map(values_of).collect();
-        let sql = format!(
-            "SELECT id, name FROM company WHERE account = $1 ORDER BY folded_name LIMIT {COMPANIES_MAX}"
-        );
-        let companies = db.all::<(String, String)>(&sql, args![domain.account]).await?.into_iter();
+        let companies = self.companies(db).await?.into_iter();
         let statuses = statuses::list(db, &domain.id).await?.into_iter();
         let policies = policies::list(db, &domain.id).await?.into_iter();
         Ok(BTreeMap::from([
@@ -72,6 +73,30 @@ impl Reader<'_> {
             (Dimension::Flow, flows.map(|flow| Key { id: flow.id, name: flow.name }).collect()),
             (Dimension::Bot, bots.map(|(id, name)| Key { id, name }).collect()),
         ]))
+    }
+
+    /// Ids and names. A role for some queues or teams gets only the companies that have cases there.
+    async fn companies(self, db: &Db) -> Result<Vec<(String, String)>> {
+        let account = &self.domain.account;
+        let all = "SELECT id, name FROM company WHERE account = $1";
+        let order = format!("ORDER BY folded_name LIMIT {COMPANIES_MAX}");
+        let mut area = self.area();
+        if area.is_whole
+            || self.scope() == Scope::Own && self.permissions.has_everywhere(Right::ViewOwnReports)
+        {
+            return db.all(&format!("{all} {order}"), args![account]).await;
+        }
+        if self.permissions.has(Right::ViewOwnReports) && !self.user.agent.is_empty() {
+            area.agents.push(self.user.agent.clone());
+        }
+        let (in_queues, in_agents) = (db.dialect.is_in("$2"), db.dialect.is_in("$3"));
+        let sql = format!(
+            "{all} AND id IN (SELECT company FROM
+               (SELECT company, queue, owner FROM support_case WHERE account = $1 ORDER BY number DESC LIMIT {LATEST_CASES}) k
+             WHERE queue {in_queues} OR owner {in_agents}) {order}"
+        );
+        db.all(&sql, [args![account], vec![Value::array(&area.queues), Value::array(&area.agents)]].concat())
+            .await
     }
 }
 

@@ -44,6 +44,24 @@ impl Caller {
         self.has_everywhere(Right::ViewContacts) || self.manages_all_contacts()
     }
 
+    /// Where the user works, at a desk or as a supervisor. A role for some queues or teams learns nothing of the work and
+    /// the agents outside it.
+    pub fn work_area(&self) -> Area {
+        let rights = [Right::UseDesk, Right::ViewConversations, Right::ManageConversations];
+        rights.into_iter().map(|right| self.area(right)).fold(Area::default(), Area::union)
+    }
+
+    /// Whether the user may learn who has a conversation.
+    pub fn knows_owner(&self, conversation: &Conversation) -> bool {
+        self.work_area().has_work(&conversation.queue, &conversation.owner)
+    }
+
+    /// The refusal of a conversation that is not the user's.
+    pub async fn not_owner(&self, conversation: &Conversation) -> Result<Problem> {
+        let owner = if self.knows_owner(conversation) { conversation.owner.as_str() } else { "" };
+        Ok(messages::base::refusals::not_owner(cluster_config::name(self.store(), owner).await?).into())
+    }
+
     /// The people whom the user may list.
     pub fn people_area(&self) -> Area {
         if self.has(Right::ManagePeople) || self.has(Right::ManageTeams) {
@@ -176,6 +194,23 @@ impl Caller {
             || settings.cases.queue_reads_solved && case.state.is_finished() && case.is_in(queues)
     }
 
+    /// Whether the user may learn that a case exists, whose it is and how it stands.
+    pub fn knows_case(&self, case: &Case, queues: &[String]) -> bool {
+        self.work_area().has_work(&case.queue, &case.owner)
+            || !case.state.is_finished() && case.is_in(queues)
+            || self.may_read_case(case, queues)
+            || self.may_change_case(case, queues)
+    }
+
+    /// Whether the user's agent owns a live conversation of a root contact.
+    pub async fn serves(&self, root: &ContactId) -> Result<bool> {
+        if self.agent().is_empty() || root.is_empty() {
+            return Ok(false);
+        }
+        let filter = Filter { contact: root.clone(), ..Filter::default() };
+        Ok(!conversation_lists::ids_of_work(self.store(), self.agent(), &filter).await?.is_empty())
+    }
+
     fn has_case(&self, right: Right, case: &Case, queues: &[String]) -> bool {
         let is_free = case.is_waiting || case.state.is_paused() || case.removal == Removal::Spam;
         self.area(right).has_work(&case.queue, &case.owner)
@@ -239,6 +274,7 @@ impl Caller {
 
     /// As [`Self::readable`], for a summary that was read already.
     pub async fn check_readable(&self, summary: Summary) -> Result<Summary> {
+        self.require_any(&READING_RIGHTS)?;
         let conversation = &summary.conversation;
         let id = &conversation.id;
         if conversation.domain != self.domain.id {
@@ -261,10 +297,7 @@ impl Caller {
         match conversation.stage {
             _ if allowed => Ok(summary),
             Stage::Ended => Err(messages::base::refusals::ended().into()),
-            _ => Err(messages::base::refusals::not_owner(
-                cluster_config::name(self.store(), &conversation.owner).await?,
-            )
-            .into()),
+            _ => Err(self.not_owner(conversation).await?),
         }
     }
 }

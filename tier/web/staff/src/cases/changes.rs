@@ -131,8 +131,10 @@ pub(crate) async fn split(caller: &Caller, SplitCase { conversation }: SplitCase
 }
 
 pub(crate) async fn link(caller: &Caller, LinkCases { id, other, is_linked }: LinkCases) -> Result<Nothing> {
-    changeable(caller, &id).await?;
-    super::find(caller, &other).await?;
+    let (case, other_case) = (changeable(caller, &id).await?, super::find(caller, &other).await?);
+    if !super::may_relate(caller, &caller.queues().await?, &case, &other_case) {
+        return Err(Problem::unknown("case"));
+    }
     let mut tx = caller.store().begin().await?;
     links::link(&mut tx, &id, &other, is_linked).await?;
     done(tx).await

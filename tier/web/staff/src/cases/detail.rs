@@ -1,6 +1,6 @@
 //! One case with its conversations and related cases, and the messages of those conversations.
 
-use super::lists::withhold;
+use super::lists::{is_found_by_number, withhold};
 use messages::base::limits::PAGE;
 use messages::cases::lists::{self, CaseRow};
 use messages::cases::row::Case;
@@ -81,16 +81,23 @@ pub async fn get(caller: &Caller, request: CaseRequest) -> Result<CaseDetail> {
     }
     conversations.sort_by_key(|summary| ids.iter().position(|id| *id == summary.conversation.id));
 
-    let mut linked = lists::describe(store, links::linked(store, &case.id).await?).await?;
+    let mut row = lists::describe(store, vec![case]).await?.pop().ok_or_else(|| Problem::unknown("case"))?;
+    if conversations.is_empty() && !is_found_by_number(caller, &queues, &row).await? {
+        return Err(Problem::unknown("case"));
+    }
+
+    let case = &row.case;
+    let mut linked = links::linked(store, &case.id).await?;
+    linked.retain(|other| super::may_relate(caller, &queues, case, other));
+    let mut linked = lists::describe(store, linked).await?;
     linked.iter_mut().for_each(|row| withhold(caller, &queues, row));
     let merged = relations::merged_into(store, &case.id).await?.iter().map(|merged| merged.number).collect();
-    let may_change = caller.may_change_case(&case, &queues);
+    let may_change = caller.may_change_case(case, &queues);
     let is_followed = case.followers.contains(&caller.user.id);
     let followers = match &case.followers[..] {
         [] => Vec::new(),
         ids => users::names(store, &Vec::from_iter(ids)).await?.into_values().collect(),
     };
-    let mut row = lists::describe(store, vec![case]).await?.pop().ok_or_else(|| Problem::unknown("case"))?;
     let withheld = ids.len().saturating_sub(conversations.len());
     if withheld > 0 {
         withhold(caller, &queues, &mut row);

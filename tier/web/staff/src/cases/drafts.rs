@@ -25,11 +25,11 @@ answers! {
 
 pub(crate) async fn get(caller: &Caller, Id { id }: Id<CaseId>) -> Result<CaseDrafts> {
     let (store, user) = (caller.store(), &caller.user.id);
-    super::find(caller, &id).await?;
+    let case = super::find(caller, &id).await?;
     let authors = drafts::authors(store, &id).await?;
     let own = if authors.contains(user) { drafts::get(store, &id, user).await? } else { None };
     let others = Vec::from_iter(authors.iter().filter(|author| *author != user));
-    let others = if others.is_empty() {
+    let others = if others.is_empty() || !caller.knows_case(&case, &caller.queues().await?) {
         Vec::new()
     } else {
         users::names(store, &others).await?.into_values().collect()

@@ -56,7 +56,12 @@ pub async fn visibility(caller: &Caller) -> Result<Visibility> {
     })
 }
 
-/// Leaves in a row what the caller may know. Anyone may learn whose case it is, and how it stands.
+/// Whether a case's number leads the caller to its row. Numbers can be guessed, so for others the case does not exist.
+pub(super) async fn is_found_by_number(caller: &Caller, queues: &[String], row: &CaseRow) -> Result<bool> {
+    Ok(caller.knows_case(&row.case, queues) || caller.serves(&row.latest.labels.root).await?)
+}
+
+/// Leaves in a row what the caller may know. Without access, that is whose case it is and how it stands.
 pub(super) fn withhold(caller: &Caller, queues: &[String], row: &mut CaseRow) {
     if caller.may_read_case(&row.case, queues) {
         return;
@@ -84,8 +89,12 @@ pub(crate) async fn list(caller: &Caller, request: CaseListRequest) -> Result<Ca
     if let Some(number) = case_number(&filter.search).filter(|_| offset == 0) {
         let numbered =
             locking::numbered(store, &user.account, number).await?.filter(|case| case.domain == user.domain);
-        page.rows.retain(|row| numbered.as_ref().is_none_or(|case| case.id != row.case.id));
-        page.rows.splice(..0, lists::describe(store, Vec::from_iter(numbered)).await?);
+        if let Some(found) = lists::describe(store, Vec::from_iter(numbered)).await?.pop()
+            && is_found_by_number(caller, &user.own_queues, &found).await?
+        {
+            page.rows.retain(|row| row.case.id != found.case.id);
+            page.rows.insert(0, found);
+        }
     }
     page.rows.iter_mut().for_each(|row| withhold(caller, &user.own_queues, row));
     Ok(page)

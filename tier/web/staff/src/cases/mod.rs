@@ -119,6 +119,11 @@ async fn changeable(caller: &Caller, id: &CaseId) -> Result<Case> {
     if caller.may_change_case(&case, &caller.queues().await?) { Ok(case) } else { Err(not_yours()) }
 }
 
+/// Whether the caller may link another case to this one, and see such a link.
+fn may_relate(caller: &Caller, queues: &[String], case: &Case, other: &Case) -> bool {
+    caller.knows_case(other, queues) || caller.is(&case.owner) && other.contact == case.contact
+}
+
 fn not_yours() -> Problem {
     Problem::forbidden(wording!(
         "case_not_yours",

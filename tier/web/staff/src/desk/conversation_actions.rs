@@ -2,8 +2,6 @@
 
 use super::conversations::find;
 use crate::done;
-use messages::accounts::cluster_config;
-use messages::base::refusals;
 use messages::content::redaction;
 use messages::conversations::{agent_actions, snoozes, tags};
 use messages::customers::blocks::{self, Blocked};
@@ -48,9 +46,7 @@ requests! {
 async fn begin(caller: &Caller, id: &ConversationId) -> Result<Tx> {
     let conversation = find(caller, id).await?;
     if !caller.supervises(&conversation) && !caller.is(&conversation.owner) {
-        return Err(
-            refusals::not_owner(cluster_config::name(caller.store(), &conversation.owner).await?).into()
-        );
+        return Err(caller.not_owner(&conversation).await?);
     }
     Ok(caller.store().begin().await?)
 }

@@ -152,10 +152,7 @@ async fn check_may_note(caller: &Caller, conversation: &Conversation) -> Result 
     {
         return Ok(());
     }
-    Err(refusals::not_owner(
-        messages::accounts::cluster_config::name(caller.store(), &conversation.owner).await?,
-    )
-    .into())
+    Err(caller.not_owner(conversation).await?)
 }
 
 /// The touchpoint whose rules hold for the caller's files in a conversation; without one, the defaults.
@@ -250,5 +247,10 @@ pub async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent> {
         }
         Ok(number)
     });
-    Ok(Sent { number: number.await? })
+    match number.await {
+        Err(messages::Error::Refused { reason: "NOT_OWNER", .. }) if !caller.knows_owner(&conversation) => {
+            Err(refusals::not_owner(String::new()).into())
+        }
+        number => Ok(Sent { number: number? }),
+    }
 }

@@ -87,7 +87,7 @@ answers! {
     }
 }
 
-/// Agents need all colleagues for transfers, and so do those who change settings. Others get those of their areas.
+/// Those who change settings get all agents. Others get those of their areas, which for a desk is usually the whole domain.
 pub(super) async fn agents(caller: &Caller, request: AgentsRequest) -> Result<Vec<Resource>> {
     let mut agents = cluster_config::list(caller.store(), &caller.domain.id, Kind::Agent).await?;
     if let Some(right) = request.in_teams_of {
@@ -95,11 +95,12 @@ pub(super) async fn agents(caller: &Caller, request: AgentsRequest) -> Result<Ve
         agents.retain(|agent| area.has_member(&agent.id));
     }
     let held: Vec<Right> = caller.permissions.areas().into_keys().collect();
-    if !held.iter().any(|right| *right == Right::UseDesk || right.level() > Level::Limited) {
-        let limited = held.into_iter().filter(|right| right.level() == Level::Limited);
+    if !held.iter().any(|right| right.level() > Level::Limited) {
+        let limited = held.into_iter().filter(|right| *right == UseDesk || right.level() == Level::Limited);
         let areas: Vec<Area> = limited.map(|right| caller.area(right)).collect();
         agents.retain(|agent| {
-            areas.iter().any(|area| area.has_member(&agent.id) || area.has_any_queue(&agent.queues))
+            caller.is(&agent.id)
+                || areas.iter().any(|area| area.has_member(&agent.id) || area.has_any_queue(&agent.queues))
         });
     }
     Ok(agents)
@@ -110,8 +111,8 @@ pub(super) async fn overview(caller: &Caller, request: ListRequest) -> Result<Ov
     let mut load = legacy_live::load(store, domain).await?;
     let area = caller.area(Right::ViewLive);
     load.retain(|row| area.has_queue(&row.queue));
-    let mut held = legacy_live::held(store, domain).await?;
-    held.retain(|(agent, _)| area.teams.is_empty() || area.has_member(agent));
+    let held = legacy_live::held(store, domain).await?;
+    let held = staffing::keep_within(caller, &area, held, |(agent, _)| agent).await?;
     Ok(Overview {
         conversations: conversation_lists::page(store, Scope::Live(domain), &caller.confine(request.filter))
             .await?,

@@ -2,7 +2,9 @@
 
 use crate::people::changes::editor;
 use access::token;
+use messages::accounts::cluster_config;
 use messages::base::limits;
+use messages::organisation::area::Area;
 use messages::organisation::rights::Right;
 use proto::v1;
 use std::collections::BTreeSet;
@@ -32,7 +34,7 @@ answers! {
     }
 }
 
-/// The agents that a conversation can be transferred to.
+/// The agents of the caller's area that a conversation can be transferred to.
 pub(crate) async fn available(caller: &Caller, _: Nothing) -> Result<Vec<AvailableAgent>> {
     let cluster = caller.tier.cluster.acting(Actor::service(&caller.user.account));
     let domain = &caller.domain.id;
@@ -43,7 +45,29 @@ pub(crate) async fn available(caller: &Caller, _: Nothing) -> Result<Vec<Availab
         let v1::AgentSettings { name, queues, .. } = agent.settings.unwrap_or_default();
         AvailableAgent { id: agent.id, name, queues, load }
     };
-    Ok(agents.into_iter().filter(capacity::is_available).map(row).collect())
+    let area = caller.work_area();
+    let is_within = |agent: &AvailableAgent| area.has_member(&agent.id) || area.has_any_queue(&agent.queues);
+    Ok(agents.into_iter().filter(capacity::is_available).map(row).filter(is_within).collect())
+}
+
+/// Those of some rows whose agents are in an area's teams or queues.
+pub(crate) async fn keep_within<Row>(
+    caller: &Caller,
+    area: &Area,
+    rows: Vec<Row>,
+    agent_of: fn(&Row) -> &String,
+) -> Result<Vec<Row>> {
+    let mut within = Vec::new();
+    for row in rows {
+        let agent = agent_of(&row);
+        if area.has_member(agent)
+            || !area.queues.is_empty()
+                && area.has_any_queue(&cluster_config::settings_of(caller.store(), agent).await?.queues)
+        {
+            within.push(row);
+        }
+    }
+    Ok(within)
 }
 
 pub(crate) async fn join(caller: &Caller, request: AgentAndQueues) -> Result<Nothing> {

@@ -4,12 +4,10 @@ use crate::desk::conversations::find;
 use automations::Service;
 use flows::action::Action;
 use messages::ConversationId;
-use messages::accounts::cluster_config;
 use messages::automations::connections;
 use messages::automations::rules::definitions::StoredRule;
 use messages::automations::rules::log::{self, Entry, Filter};
 use messages::automations::rules::{links, manual_rules};
-use messages::base::refusals;
 use messages::conversations::conversation::Conversation;
 use web_base::Caller;
 use web_base::Result;
@@ -123,7 +121,7 @@ async fn runnable(caller: &Caller, id: &ConversationId) -> Result<Conversation> 
     if may_run_rules(caller, &conversation).await? {
         return Ok(conversation);
     }
-    Err(refusals::not_owner(cluster_config::name(caller.store(), &conversation.owner).await?).into())
+    Err(caller.not_owner(&conversation).await?)
 }
 
 /// Returns the run.

@@ -1,5 +1,6 @@
 //! What the call bar shows of a call's guests.
 
+use crate::live::staffing;
 use messages::ConversationId;
 use messages::accounts::cluster_config;
 use messages::voice::calls;
@@ -67,5 +68,6 @@ pub(super) async fn own(caller: &Caller, _: Nothing) -> Result<Option<Conference
 }
 
 pub(super) async fn busy_agents(caller: &Caller, _: Nothing) -> Result<Vec<String>> {
-    Ok(lookups::busy_agents(caller.store(), &caller.domain.id).await?)
+    let busy = lookups::busy_agents(caller.store(), &caller.domain.id).await?;
+    staffing::keep_within(caller, &caller.work_area(), busy, |agent| agent).await
 }
