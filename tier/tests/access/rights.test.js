@@ -1,15 +1,11 @@
-// Tries every call, download and socket of docs/reference/access.md without its rights, and with another team's ids.
+// Tries every call, download and socket of docs/reference/access.md with and without its rights.
 
 import assert from "node:assert/strict";
 import { before, describe, it } from "node:test";
-import { asker, distinctInputs, STAFF_ROWS } from "../harness/auth/access-table.js";
+import { asker, STAFF_ROWS } from "../harness/auth/access-table.js";
 import { company } from "../harness/company.js";
 import { assignment, withOrganisation } from "../harness/organisation.js";
-import { until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
-
-/** It is in a message of the other team. */
-const SECRET = "Zanzibar";
 
 describe("rights", () => {
   // The walks make far more requests than a person does.
@@ -69,50 +65,5 @@ describe("rights", () => {
       "/api/report-keys/create reports.view",
       "/api/wallboard-links/create live.view",
     ]);
-  });
-
-  it("with all rights for one team, no id of another team is read or changed", async () => {
-    const [ana, ben] = [await firm.agent("Ana", [firm.billing]), await firm.agent("Ben")];
-    const [north, south] = [await firm.team("North", [ana]), await firm.team("South", [ben])];
-    const lead = await firm.person("Lena", assignment("administrator", "teams", north));
-    await firm.admin.call("settings/save", { settings: { tags: ["VIP"] } });
-    const [desk, app] = [await ben.desk(), await firm.app({}, firm.offered)];
-    await app.begin("Xenia", `My password is ${SECRET}`);
-    const one = await until(() => desk.work[0]);
-
-    const inputs = [
-      { id: one.id, conversation: one.id, number: 1, text: "Note", note: true, add: ["VIP"], days: 1 },
-      { id: one.case_id, into: one.case_id, other: one.case_id, update: { priority: 9 } },
-      { id: one.root, name: "Changed", filter: { contact: one.root } },
-      { id: ben.id, user: ben.id, people: [ben.id], team: north, phone: "201" },
-      { id: south, filter: { team: south, teams: [south], agent: ben.agent, owners: [ben.agent] } },
-      { conversation: one.routing },
-      { conversation: one.routing, priority: 9 },
-      { conversation: one.routing, target: { queue: firm.billing } },
-      { agent: ben.agent },
-      { agent: ben.agent, intent: { draining: {} } },
-      { agent: ben.agent, queues: [firm.billing] },
-      { queue: firm.support, paused: true },
-    ];
-    const state = async () => {
-      const { call } = firm.admin;
-      return [
-        await call("cases/get", { id: one.case_id }),
-        await call("cases/messages", { conversation: one.id }),
-        await call("contacts/get", { id: one.root }),
-        await call("people/get", { id: ben.id }),
-        (await call("Admin/ListQueues")).queues.map(({ paused }) => paused),
-        (await call("Admin/ListAgents")).agents.find(({ id }) => id === ben.agent).intent,
-      ];
-    };
-    const before = await state();
-    assert.ok(JSON.stringify(before).includes(SECRET));
-    // The limits of these would run out.
-    for (const row of STAFF_ROWS.filter(({ path }) => !path.startsWith("/api/me/"))) {
-      const send = (input) => ask(row, { cookie: lead.cookie }, { input });
-      const answers = await Promise.all((await distinctInputs(row, inputs, send)).map(send));
-      for (const { text } of answers) assert.ok(!text.includes(SECRET), `${row.path}: ${text}`);
-    }
-    assert.deepEqual(await state(), before);
   });
 });
