@@ -90,8 +90,8 @@ pub struct NewKey {
     pub secret: String,
 }
 
-/// Creates a key with a random secret.
-pub async fn create(tx: &Tx, domain: &str, settings: Settings) -> Result<NewKey> {
+/// Creates a key with a random secret. `creator` is the id of a user.
+pub async fn create(tx: &Tx, creator: &str, domain: &str, settings: Settings) -> Result<NewKey> {
     let Settings { name, access, queues } = settings.checked(tx, domain).await?;
     tx.exclusively(&format!("report keys {domain}")).await?;
     let others = list(tx, domain).await?;
@@ -107,6 +107,7 @@ pub async fn create(tx: &Tx, domain: &str, settings: Settings) -> Result<NewKey>
         ending,
         access,
         queues = Json(queues),
+        creator,
         made_at = tx.now()
     ];
     Write::insert("report_key", row).run(tx).await?;
@@ -156,5 +157,7 @@ pub async fn note_use(store: &Store, key: &Key) -> Result {
     if key.used_at.is_some_and(|used_at| store.now() - used_at < USE_EVERY_MS) {
         return Ok(());
     }
-    store.write("UPDATE report_key SET used_at = $2 WHERE id = $1", args![key.id, store.now()]).await
+    let tx = store.begin().await?;
+    tx.run_uncached("UPDATE report_key SET used_at = $2 WHERE id = $1", args![key.id, tx.now()]).await?;
+    tx.commit().await
 }

@@ -2,6 +2,8 @@
 
 use crate::customers::backfill;
 use crate::maintenance::restore_mark;
+use crate::organisation::provisioning::scim_users;
+use crate::staff::request_texts;
 use crate::thread_cache::upkeep::ThreadCache;
 use store::cache::Cached;
 use store::schema::{Migration, Schema, Script, Wrapped};
@@ -299,8 +301,9 @@ pub static SCHEMA: Schema = Schema {
                 Script::Both(include_str!("../../migrations/unreleased/0045-statuses.sql")),
                 Script::Both(include_str!("../../migrations/unreleased/0045-checksums.sql")),
                 Script::Both(include_str!("../../migrations/unreleased/0045-sip-traces.sql")),
+                Script::Both(include_str!("../../migrations/unreleased/0045-leavers.sql")),
             ],
-            backfills: crate::staff::request_texts::BACKFILLS,
+            backfills: &[request_texts::ENCRYPT_LEAVE, request_texts::ENCRYPT_SWAPS, scim_users::BACKFILL],
             oldest_reader: 45,
         },
     ],
@@ -362,6 +365,7 @@ pub static SCHEMA: Schema = Schema {
             "prompt",
             "queue_audio",
             "recording_setting",
+            "report_key",
             "resource",
             "rule",
             "schedule",

@@ -108,7 +108,7 @@ const TABLES: &[(Link, &[&str])] = &[
     (Link::None, &["adherence_hour", "forecast_hour", "adherence_due", "backlog_hour"]),
     (Link::None, &["model_setting", "passage_embedding", "embedding_progress"]),
     (Link::None, &["scim_user", "scim_group", "scim_member", "claimed_groups"]),
-    (Link::None, &["group_mapping", "mapping_result", "mapping_due"]),
+    (Link::None, &["group_mapping", "mapping_result", "mapping_due", "scim_email", "refused_deactivation"]),
     (Link::None, &["key_check", "generation", "mark", "account", "domain", "lease", "last_commit"]),
     (Link::None, &["resource", "entrance", "former_secret", "credential", "health", "exchange", "template"]),
     (

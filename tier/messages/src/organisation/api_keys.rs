@@ -121,6 +121,7 @@ pub async fn create(tx: &Tx, creator: &User, domain: &str, settings: Settings) -
         ending = secret[secret.len() - ENDING_CHARS..].to_owned(),
         assignment = Json(settings.assignment),
         created_by = creator.email,
+        creator = creator.id,
         created_at = tx.now(),
         expires_at = tx.now() + i64::from(settings.days) * DAY_MS
     ];

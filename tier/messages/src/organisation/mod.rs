@@ -4,6 +4,7 @@ pub mod api_keys;
 pub mod api_requests;
 pub mod area;
 pub mod assignments;
+pub mod key_creators;
 pub mod permissions;
 pub mod provisioning;
 pub mod rights;

@@ -6,16 +6,14 @@ use serde::Deserialize;
 use store::schema::Backfill;
 
 /// Release 64c82415 stored these in plain text.
-pub(crate) const BACKFILLS: &[Backfill] = &[
-    Backfill {
-        name: "encrypt leave",
-        batch: |tx, after| Box::pin(encrypt_stored(tx, "leave_request", after)),
-    },
-    Backfill {
-        name: "encrypt swaps",
-        batch: |tx, after| Box::pin(encrypt_stored(tx, "swap_request", after)),
-    },
-];
+pub(crate) const ENCRYPT_LEAVE: Backfill = Backfill {
+    name: "encrypt leave",
+    batch: |tx, after| Box::pin(encrypt_stored(tx, "leave_request", after)),
+};
+pub(crate) const ENCRYPT_SWAPS: Backfill = Backfill {
+    name: "encrypt swaps",
+    batch: |tx, after| Box::pin(encrypt_stored(tx, "swap_request", after)),
+};
 
 record! {
     /// What the column `private` of a request holds.

@@ -1,6 +1,7 @@
 //! Users of the pages, and their passwords.
 
 use crate::accounts::cluster_config::domain_of;
+use crate::accounts::domains;
 use crate::base::limits;
 use crate::base::signals::Topic;
 use crate::customers::backfill;
@@ -162,13 +163,26 @@ pub async fn save_locked(tx: &mut Tx, former: &User, user: &User) -> Result<Stri
     let checked = User { id: id.clone(), email, name, ..user.clone() };
     Write::insert_record(&checked).on_conflict_update("id", &changed).run(tx).await?;
     if user.disabled && !former.disabled {
-        tx.run("UPDATE staff SET disabled_at = $2 WHERE id = $1", args![id, tx.now()]).await?;
+        note_disabling(tx, &checked).await?;
     }
     if is_new || former.role == Role::Administrator {
         check_administrator(tx, &user.account).await?;
     }
     tx.wake(Topic::User(&id));
     Ok(id)
+}
+
+/// If the user leaves keys behind, the administrators' open pages show their notice.
+async fn note_disabling(tx: &Tx, user: &User) -> Result {
+    let sql = "UPDATE staff SET disabled_at = $2 WHERE id = $1 RETURNING
+        (SELECT COUNT(*) FROM api_key WHERE creator = $1 AND revoked_at IS NULL)
+        + (SELECT COUNT(*) FROM report_key WHERE creator = $1 AND revoked_at IS NULL)";
+    if tx.one(sql, args![user.id, tx.now()]).await? == Some(true) {
+        for domain in domains::list(tx, &user.account).await? {
+            tx.wake(Topic::Directory(&domain.id));
+        }
+    }
+    Ok(())
 }
 
 async fn check_administrator(db: &Db, account: &str) -> Result {

@@ -8,7 +8,15 @@ use crate::staff::users::{self, Role, User};
 use crate::staff::{oidc_subjects, second_factor, sessions};
 use crate::{Result, Tx};
 
-const TABLES: [&str; 5] = ["scim_user", "scim_member", "claimed_groups", "mapping_result", "mapping_due"];
+const TABLES: [&str; 7] = [
+    "scim_user",
+    "scim_email",
+    "refused_deactivation",
+    "scim_member",
+    "claimed_groups",
+    "mapping_result",
+    "mapping_due",
+];
 
 /// An address at which no mail arrives, for a user who has no other.
 #[must_use]
@@ -28,7 +36,7 @@ pub async fn delete(tx: &mut Tx, user: &User) -> Result {
         disabled: true,
         ..User::default()
     };
-    users::save(tx, &emptied).await?;
+    users::save_locked(tx, user, &emptied).await?;
     let sql = "SELECT id FROM team WHERE account = $1 AND leads LIKE $2";
     for team in tx.all::<String>(sql, args![user.account, format!("%\"{id}\"%")]).await? {
         apply::remove_lead(tx, &team, id).await?;

@@ -34,6 +34,7 @@ pub async fn find(db: &Db, account: &str, lookup: Lookup<'_>) -> Result<Vec<Stri
         Lookup::All => ("", args![account]),
         Lookup::Name(name) => ("AND lower_name = $2", args![account, name.to_lowercase()]),
         Lookup::ExternalId(id) => ("AND external_id = $2", args![account, id]),
+        Lookup::Email(_) => return Ok(Vec::new()),
     };
     db.all(&format!("SELECT id FROM scim_group WHERE account = $1 {condition} ORDER BY id"), parameters).await
 }

@@ -9,4 +9,6 @@ pub enum Lookup<'a> {
     Name(&'a str),
     /// Those with this id at the provider.
     ExternalId(&'a str),
+    /// The users with this address among their `emails`, ignoring case.
+    Email(&'a str),
 }

@@ -11,5 +11,7 @@ pub mod groups;
 pub mod lookup;
 pub mod mappings;
 pub mod members;
+pub mod refused_deactivations;
 pub mod results;
+mod scim_emails;
 pub mod scim_users;

@@ -1,9 +1,16 @@
 //! What an identity provider has sent about users. The user itself is in `staff::users`.
 
 use super::lookup::Lookup;
+use super::scim_emails;
+use crate::base::limits::PAGE;
 use crate::sql::{Json, Value};
 use crate::staff::users::User;
-use crate::{Db, Result, Tx, Write};
+use crate::{Db, Error, Result, Tx, Write};
+use store::schema::Backfill;
+
+/// Release 64c82415 neither indexed the addresses nor marked the names that it had made up.
+pub(crate) const BACKFILL: Backfill =
+    Backfill { name: "complete provisioned users", batch: |tx, after| Box::pin(complete_stored(tx, after)) };
 
 /// The attributes of a SCIM resource.
 pub type Attributes = serde_json::Map<String, serde_json::Value>;
@@ -17,6 +24,8 @@ record! {
         pub user_name: String,
         pub external_id: String,
         pub attributes: Json<Attributes>,
+        /// Whether `displayName` is not the provider's, but comes from a user who was added manually.
+        pub is_name_made_up: bool,
         pub created_at: i64,
         pub changed_at: i64,
     }
@@ -39,6 +48,11 @@ pub async fn find(db: &Db, account: &str, lookup: Lookup<'_>) -> Result<Vec<Stri
             let sql = "SELECT staff FROM scim_user WHERE account = $1 AND external_id = $2 ORDER BY staff";
             db.all(sql, args![account, id]).await
         }
+        Lookup::Email(address) => {
+            let sql = "SELECT staff FROM scim_email WHERE account = $1 AND hash = $3
+                UNION SELECT id FROM staff WHERE email = $2 AND account = $1 ORDER BY 1";
+            db.all(sql, args![account, address.to_lowercase(), scim_emails::hash(address)]).await
+        }
     }
 }
 
@@ -56,13 +70,64 @@ pub async fn load(db: &Db, account: &str, ids: &[String]) -> Result<Vec<(User, S
     Ok(rows)
 }
 
+/// A user as [`crate::staff::users::lock`] gives it, its record, and whether it has a refused deactivation.
+pub async fn lock(tx: &Tx, account: &str, id: &str) -> Result<((User, ScimUser), bool)> {
+    tx.exclusively("users").await?;
+    let sql = format!(
+        "SELECT {}, {}, (SELECT COUNT(*) FROM refused_deactivation r WHERE r.staff = u.id)
+        FROM staff u LEFT JOIN scim_user s ON s.staff = u.id WHERE u.id = $1 AND u.account = $2 AND u.is_deleted = 0",
+        User::columns("u"),
+        ScimUser::columns("s")
+    );
+    tx.one(&sql, args![id, account]).await?.ok_or(Error::Unknown("user"))
+}
+
 /// Whether the provider has created or changed a user.
 pub async fn exists(db: &Db, user: &str) -> Result<bool> {
     db.any("SELECT staff FROM scim_user WHERE staff = $1", args![user]).await
 }
 
-/// Creates or replaces a record. The caller has checked that its `userName` is free.
-pub async fn save(tx: &Tx, record: &ScimUser) -> Result {
-    let changed = ["user_name", "external_id", "attributes", "changed_at"];
+/// Creates a record, or replaces the one with the `former` attributes. The caller has checked that its `userName` is free.
+pub async fn save(tx: &Tx, record: &ScimUser, former: &Attributes) -> Result {
+    scim_emails::replace(tx, record, former).await?;
+    let changed = ["user_name", "external_id", "attributes", "is_name_made_up", "changed_at"];
     Write::insert_record(record).on_conflict_update("staff", &changed).run(tx).await
+}
+
+/// Sets `active` to false in a user's record, if there is one.
+pub async fn note_deactivation(tx: &Tx, user: &User) -> Result {
+    let ((_, former), _) = lock(tx, &user.account, &user.id).await?;
+    if former.staff.is_empty() {
+        return Ok(());
+    }
+    let mut record = ScimUser { changed_at: tx.now(), ..former.clone() };
+    record.attributes.0.insert("active".to_owned(), false.into());
+    save(tx, &record, &former.attributes).await
+}
+
+/// A user's id is a UUID of version 7, which starts with the time of its making.
+#[must_use]
+pub fn creation_time(user: &str) -> i64 {
+    let digits: String = user.chars().filter(|c| *c != '-').take(12).collect();
+    i64::from_str_radix(&digits, 16).unwrap_or_default()
+}
+
+async fn complete_stored(tx: &Tx, after: String) -> Result<Option<String>> {
+    let sql = format!(
+        "SELECT {} FROM scim_user s WHERE staff > $1 ORDER BY staff LIMIT {PAGE}",
+        ScimUser::columns("s")
+    );
+    let records: Vec<ScimUser> = tx.all(&sql, args![after]).await?;
+    for record in &records {
+        scim_emails::replace(tx, record, &Attributes::new()).await?;
+        // A user who was taken over kept the time of its id, and got its name in both of these attributes.
+        let formatted = record.attributes.get("name").and_then(|name| name.get("formatted"));
+        if record.created_at == creation_time(&record.staff)
+            && formatted.is_some()
+            && formatted == record.attributes.get("displayName")
+        {
+            tx.run("UPDATE scim_user SET is_name_made_up = 1 WHERE staff = $1", args![record.staff]).await?;
+        }
+    }
+    Ok(records.last().map(|record| record.staff.clone()))
 }

@@ -1,5 +1,6 @@
 //! The People screen's records. A person is a user together with their agent, or an agent without a user.
 
+pub mod holdings;
 pub mod list;
 pub mod onboarding;
 pub mod password_links;
