@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { before, describe, it } from "node:test";
-import { ENTERPRISE, GROUP, identityProvider, USER } from "../harness/auth/scim.js";
+import { ENTERPRISE, GROUP, identityProvider, scimClient, USER } from "../harness/auth/scim.js";
 import { company, post } from "../harness/company.js";
 import { sharedAccount } from "../harness/shared-account.js";
 
@@ -18,6 +18,43 @@ describe("the requests of identity providers", () => {
   const stored = async ({ id }) => (await admin.call("people/get", { id })).user;
   const found = async (path, filter) => (await scim.get(path, { filter })).Resources.map(({ id }) => id);
   const membersOf = async ({ id }) => (await scim.get(`/Groups/${id}`)).members.map(({ value }) => value);
+
+  // The steps of the "SCIM 2.0 Spec Test" that Okta publishes for Runscope. The account has only its first administrator.
+  it("Okta's published test passes on a new account", async () => {
+    const LIST = "urn:ietf:params:scim:api:messages:2.0:ListResponse";
+    const ERROR = "urn:ietf:params:scim:api:messages:2.0:Error";
+    async function ask(status, schema, path, body) {
+      const response = await scim.send(body ? "POST" : "GET", path, body, "application/scim+json; charset=utf-8");
+      assert.deepEqual([response.status, response.body.schemas.includes(schema)], [status, true], path);
+      return response.body;
+    }
+    const withName = (name) => ask(200, LIST, `/Users?${new URLSearchParams({ filter: `userName eq "${name}"` })}`);
+    function assertWhole({ id, name, userName, active, emails }) {
+      const required = { id, given: name.givenName, family: name.familyName, userName, active, email: emails[0].value };
+      for (const [what, value] of Object.entries(required)) assert.ok(value, `${what} is empty`);
+    }
+
+    const page = await ask(200, LIST, "/Users?count=1&startIndex=1");
+    assert.deepEqual([page.itemsPerPage, page.startIndex, page.totalResults], [1, 1, 1]);
+    assertWhole(page.Resources[0]);
+    const first = await ask(200, USER, `/Users/${page.Resources[0].id}`);
+    assertWhole(first);
+    assert.equal(first.id, page.Resources[0].id);
+    const unknown = await ask(404, ERROR, "/Users/010101001010101011001010101011");
+    assert.deepEqual([Boolean(unknown.detail), unknown.status], [true, "404"]);
+
+    const [userName, name] = ["Runscope17Marta@example.com", { givenName: "Runscope17", familyName: "Marta" }];
+    for (const absent of ["abcdefgh@example.com", userName]) assert.equal((await withName(absent)).totalResults, 0);
+    const emails = [{ primary: true, value: userName, type: "work" }];
+    const sent = { schemas: [USER], userName, name, emails, displayName: "Runscope17 Marta", active: true };
+    const created = await ask(201, USER, "/Users", sent);
+    for (const user of [created, await ask(200, USER, `/Users/${created.id}`)])
+      assert.deepEqual([user.userName, user.name, user.active, user.emails], [userName, name, true, emails]);
+    await ask(409, ERROR, "/Users", sent);
+    assert.equal((await withName(userName.toUpperCase())).totalResults, 1);
+    assert.deepEqual((await ask(200, LIST, "/Groups")).Resources, []);
+    assert.equal((await scimClient(account.web, "wrong").send("GET", "/Users")).status, 401);
+  });
 
   it("Entra ID creates, changes, deactivates and deletes a user", async () => {
     assert.deepEqual(await found("/Users", `userName eq "${randomUUID()}"`), []);

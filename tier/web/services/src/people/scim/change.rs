@@ -1,15 +1,24 @@
 //! What the writes of users and groups share.
 
+use super::attribute::Attribute;
 use super::failure::{Result, ScimType};
 use super::operation::{self, Operation};
+use super::patch;
 use super::resources::Resources;
 use super::schemas::ResourceType;
-use super::values::{Object, as_list, field, text};
+use super::values::{self, Object, as_list, field, text};
 use messages::Tx;
 use messages::accounts::audit;
 use messages::base::limits;
 use messages::organisation::provisioning::lookup::Lookup;
 use serde_json::Value;
+
+/// The methods that change a resource.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Verb {
+    Put,
+    Patch,
+}
 
 /// The body of a request that writes.
 pub(super) enum Change {
@@ -28,8 +37,43 @@ impl Change {
         Ok(Self::Whole(body))
     }
 
-    pub(super) fn patch(resource_type: ResourceType, body: &Value) -> Result<Self> {
-        Ok(Self::Patch(operation::read_all(resource_type.root(), body)?))
+    pub(super) fn read(resource_type: ResourceType, verb: Verb, body: Value) -> Result<Self> {
+        match verb {
+            Verb::Put => Self::whole(resource_type, body),
+            Verb::Patch => Ok(Self::Patch(operation::read_all(resource_type.root(), &body)?)),
+        }
+    }
+
+    /// The same without the operations that cannot be read.
+    pub(super) fn read_leniently(resource_type: ResourceType, verb: Verb, body: Value) -> Result<Self> {
+        match verb {
+            Verb::Put => Self::whole(resource_type, body),
+            Verb::Patch => Ok(Self::Patch(operation::read_leniently(resource_type.root(), &body)?)),
+        }
+    }
+
+    /// The same change, but each attribute whose new value is malformed keeps its present one.
+    pub(super) fn without_malformed(mut self, root: &Attribute, present: &Object) -> Self {
+        for attribute in root.sub_attributes.iter().filter(|attribute| attribute.is_stored()) {
+            let name = attribute.name;
+            match &mut self {
+                Self::Patch(operations) => {
+                    let own = Vec::from_iter(operations.iter().filter(|one| one.changes(name)).cloned());
+                    if !own.is_empty() && patch::apply(root, present.clone(), &own).is_err() {
+                        operations.retain(|one| !one.changes(name));
+                    }
+                }
+                Self::Whole(resource) => {
+                    if values::read(attribute, field(resource, name)).is_err()
+                        && let Value::Object(fields) = resource
+                    {
+                        fields.retain(|key, _| !key.eq_ignore_ascii_case(name));
+                        fields.extend(present.get(name).map(|value| (name.to_owned(), value.clone())));
+                    }
+                }
+            }
+        }
+        self
     }
 }
 
@@ -53,5 +97,16 @@ pub(super) async fn check_names(
 
 /// Adds an entry to the audit log, in the name of the key.
 pub(super) async fn record(resources: &Resources, tx: &Tx, action: &str, subject: &str) -> Result {
-    Ok(audit::add(tx, &resources.caller.user, action, subject, "OK").await?)
+    record_outcome(resources, tx, action, subject, "OK").await
+}
+
+/// The same with the reason of a refusal as its outcome.
+pub(super) async fn record_outcome(
+    resources: &Resources,
+    tx: &Tx,
+    action: &str,
+    subject: &str,
+    outcome: &str,
+) -> Result {
+    Ok(audit::add(tx, &resources.caller.user, action, subject, outcome).await?)
 }

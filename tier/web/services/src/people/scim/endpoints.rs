@@ -1,12 +1,13 @@
 //! Answers an authenticated request by its path and method.
 
-use super::change::Change;
+use super::change::{Change, Verb};
 use super::failure::{Failure, Result, ScimType, reply};
 use super::query::Query;
 use super::resources::Resources;
 use super::schemas::ResourceType;
 use super::search::{list_response, search};
-use super::{discovery, group_writes, user_writes};
+use super::user_writes::{self, Attempt};
+use super::{deactivation, discovery, group_writes};
 use axum::http::{Method, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use messages::organisation::provisioning::members;
@@ -115,7 +116,10 @@ async fn create(
         ResourceType::User => user_writes::create(resources, change).await?,
         ResourceType::Group => group_writes::save(resources, None, change).await?,
     };
-    Ok((StatusCode::CREATED, show(resources, resource_type, &id, &query).await?).into_response())
+    // A new user is in no group yet.
+    let response =
+        show_parts(resources, resource_type, &id, &query, resource_type == ResourceType::Group).await?;
+    Ok((StatusCode::CREATED, response).into_response())
 }
 
 async fn single(
@@ -124,26 +128,49 @@ async fn single(
     id: &str,
     request: &mut Request,
 ) -> Result<Response> {
-    let (query, method) = (query_of(request)?, request.head.method.clone());
-    let change = match method {
-        Method::GET => return show(resources, resource_type, id, &query).await,
+    let verb = match request.head.method {
+        Method::GET => return show(resources, resource_type, id, &query_of(request)?).await,
         Method::DELETE => return delete(resources, resource_type, id).await,
-        Method::PUT => Change::whole(resource_type, body_of(request).await?)?,
-        Method::PATCH => Change::patch(resource_type, &body_of(request).await?)?,
+        Method::PUT => Verb::Put,
+        Method::PATCH => Verb::Patch,
         _ => return Ok(wrong_method("GET, PUT, PATCH, DELETE")),
     };
+    let (query, body) = (query_of(request), body_of(request).await?);
     if resource_type == ResourceType::User {
-        user_writes::update(resources, id, change).await?;
-    } else {
-        group_writes::save(resources, Some(id), change).await?;
-        if method == Method::PATCH
-            && !query.names_attributes()
-            && members::count(resources.caller.store(), id).await? > RETURNED_MEMBERS_MAX
-        {
-            return Ok(StatusCode::NO_CONTENT.into_response());
-        }
+        return change_user(resources, id, verb, body, query).await;
+    }
+    let query = query?;
+    group_writes::save(resources, Some(id), Change::read(resource_type, verb, body)?).await?;
+    if verb == Verb::Patch
+        && !query.names_attributes()
+        && members::count(resources.caller.store(), id).await? > RETURNED_MEMBERS_MAX
+    {
+        return Ok(StatusCode::NO_CONTENT.into_response());
     }
     show(resources, resource_type, id, &query).await
+}
+
+/// Not even a mistake in the query holds up a deactivation.
+async fn change_user(
+    resources: &Resources,
+    id: &str,
+    verb: Verb,
+    body: Value,
+    query: Result<Query>,
+) -> Result<Response> {
+    let query = match (deactivation::wanted_state(verb, &body), query) {
+        (Some(false), Ok(query)) => {
+            deactivation::update(resources, id, verb, body).await?;
+            query
+        }
+        (Some(false), Err(failure)) => return Err(deactivation::refuse(resources, id, failure).await),
+        (active, query) => {
+            let (query, change) = (query?, Change::read(ResourceType::User, verb, body)?);
+            user_writes::update(resources, id, Attempt::Strict(change), active).await?;
+            query
+        }
+    };
+    show(resources, ResourceType::User, id, &query).await
 }
 
 async fn show(
@@ -152,15 +179,26 @@ async fn show(
     id: &str,
     query: &Query,
 ) -> Result<Response> {
+    show_parts(resources, resource_type, id, query, true).await
+}
+
+async fn show_parts(
+    resources: &Resources,
+    resource_type: ResourceType,
+    id: &str,
+    query: &Query,
+    may_have_memberships: bool,
+) -> Result<Response> {
     let projection = query.projection(resource_type);
-    let resource = resources.get(resource_type, id, projection.returns(resource_type.memberships())).await?;
+    let with_memberships = may_have_memberships && projection.returns(resource_type.memberships());
+    let resource = resources.get(resource_type, id, with_memberships).await?;
     let location = [(header::LOCATION, resources.location(resource_type, id))];
     Ok((location, reply(&projection.apply(resource))).into_response())
 }
 
 async fn delete(resources: &Resources, resource_type: ResourceType, id: &str) -> Result<Response> {
     match resource_type {
-        ResourceType::User => user_writes::delete(resources, id).await?,
+        ResourceType::User => deactivation::delete(resources, id).await?,
         ResourceType::Group => group_writes::delete(resources, id).await?,
     }
     Ok(StatusCode::NO_CONTENT.into_response())

@@ -29,15 +29,18 @@ pub(super) enum ScimType {
 impl ScimType {
     /// The detail may quote the request, so it is cut.
     pub(super) fn because(self, detail: impl Display) -> Failure {
-        let problem = Problem::invalid(format!("{:.500}", detail.to_string()));
-        let status = (self == Self::Uniqueness).then_some(StatusCode::CONFLICT);
-        Failure { problem, scim_type: Some(self), status }
+        let detail = format!("{:.500}", detail.to_string());
+        let problem = match self {
+            Self::Uniqueness => Problem::new(Code::AlreadyExists, "CONFLICT", detail),
+            _ => Problem::invalid(detail),
+        };
+        Failure { problem, scim_type: Some(self), status: None }
     }
 }
 
 #[derive(Debug)]
 pub(super) struct Failure {
-    problem: Problem,
+    pub(super) problem: Problem,
     pub(super) scim_type: Option<ScimType>,
     /// Replaces the problem's own.
     status: Option<StatusCode>,
@@ -54,9 +57,12 @@ impl From<Problem> for Failure {
         match problem.sentence() {
             "email_taken" => ScimType::Uniqueness.because(problem),
             // Providers take a 409 for a duplicate.
-            "last_administrator" => ScimType::Mutability.because(
-                "this user is the account's last administrator: appoint another one in Centralita first",
-            ),
+            "last_administrator" => {
+                let detail =
+                    "this user is the account's last administrator: appoint another one in Centralita first";
+                let problem = Problem::new(Code::InvalidArgument, "LAST_ADMINISTRATOR", detail);
+                Self { problem, scim_type: Some(ScimType::Mutability), status: None }
+            }
             _ => {
                 let scim_type = (problem.code == Code::InvalidArgument).then_some(ScimType::InvalidValue);
                 Self { problem, scim_type, status: None }

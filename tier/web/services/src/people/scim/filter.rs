@@ -72,6 +72,20 @@ impl Filter {
     pub(super) fn required_text(&self, name: &str) -> Option<&str> {
         self.equalities().into_iter().find(|(attribute, _)| attribute.name == name)?.1.as_str()
     }
+
+    /// The text that the `value` of one of a list's entries must equal for it to match.
+    pub(super) fn required_entry(&self, list: &str) -> Option<&str> {
+        match self {
+            Self::And(parts) => parts.iter().find_map(|part| part.required_entry(list)),
+            Self::Compare(path, Operator::Equal, value) => {
+                path.iter().map(|step| step.name).eq([list, "value"]).then(|| value.as_str())?
+            }
+            Self::Entry(path, inner) if path.len() == 1 && path[0].name == list => {
+                inner.required_text("value")
+            }
+            _ => None,
+        }
+    }
 }
 
 fn values_at<'a>(resource: &'a Value, path: &[&Attribute]) -> Vec<&'a Value> {

@@ -4,11 +4,13 @@
 
 mod attribute;
 mod change;
+mod deactivation;
 mod discovery;
 mod endpoints;
 mod failure;
 mod filter;
 mod group_writes;
+mod names;
 mod operation;
 mod parser;
 mod patch;

@@ -4,7 +4,7 @@ use super::attribute::{Attribute, Mutability};
 use super::failure::{Result, ScimType};
 use super::parser::{Target, parse_target};
 use super::schemas;
-use super::values::field;
+use super::values::{as_list, field};
 use serde_json::Value;
 
 const OPERATIONS_MAX: usize = 5_000;
@@ -24,13 +24,17 @@ pub(super) struct Operation {
     pub(super) value: Value,
 }
 
+impl Operation {
+    /// Whether it changes one of a resource's own attributes, or a part of that.
+    pub(super) fn changes(&self, name: &str) -> bool {
+        self.target.path.first().is_some_and(|attribute| attribute.name == name)
+    }
+}
+
 /// An operation without a path becomes one for each attribute of its value.
 pub(super) fn read_all(root: &'static Attribute, request: &Value) -> Result<Vec<Operation>> {
-    let listed = field(request, "Operations").as_array();
-    let Some(listed) = listed.filter(|listed| (1..=OPERATIONS_MAX).contains(&listed.len())) else {
-        let detail = format!("'Operations' must be a list of 1 to {OPERATIONS_MAX} operations");
-        return Err(ScimType::InvalidSyntax.because(detail));
-    };
+    let listed = field(request, "Operations").as_array().map_or(&[][..], Vec::as_slice);
+    check_count(listed)?;
     let mut operations = Vec::new();
     for operation in listed {
         let (action, value) = (read_action(operation)?, field(operation, "value"));
@@ -43,6 +47,49 @@ pub(super) fn read_all(root: &'static Attribute, request: &Value) -> Result<Vec<
         }
     }
     Ok(operations)
+}
+
+/// Those of a request's operations that can be read, each of them taken apart as far as possible.
+pub(super) fn read_leniently(root: &'static Attribute, request: &Value) -> Result<Vec<Operation>> {
+    let listed = as_list(field(request, "Operations"));
+    check_count(listed)?;
+    let mut operations = Vec::new();
+    for operation in listed {
+        let Ok(action) = read_action(operation) else { continue };
+        operations.extend(
+            settings(operation)
+                .into_iter()
+                .filter_map(|(path, value)| with_path(root, action, path, value).ok()?),
+        );
+    }
+    Ok(operations)
+}
+
+/// The paths of an operation that has not been checked, each with its value.
+pub(super) fn settings(operation: &Value) -> Vec<(&str, &Value)> {
+    let value = field(operation, "value");
+    match field(operation, "path").as_str() {
+        Some(path) if !path.is_empty() => vec![(path, value)],
+        _ if is_removal(operation) => Vec::new(),
+        _ => value.as_object().into_iter().flatten().map(|(path, value)| (path.as_str(), value)).collect(),
+    }
+}
+
+pub(super) fn is_removal(operation: &Value) -> bool {
+    matches!(read_action(operation), Ok(Action::Remove))
+}
+
+/// Whether a path is that of one of a resource's own attributes.
+pub(super) fn names(root: &'static Attribute, path: &str, name: &str) -> bool {
+    schemas::resolve(root, path.trim()).is_some_and(|path| path[0].name == name)
+}
+
+fn check_count(listed: &[Value]) -> Result {
+    if (1..=OPERATIONS_MAX).contains(&listed.len()) {
+        return Ok(());
+    }
+    Err(ScimType::InvalidSyntax
+        .because(format!("'Operations' must be a list of 1 to {OPERATIONS_MAX} operations")))
 }
 
 fn read_action(operation: &Value) -> Result<Action> {

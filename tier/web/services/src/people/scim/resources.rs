@@ -1,6 +1,7 @@
 //! Reads users and groups from the store, in the form that SCIM gives them.
 
 use super::failure::Result;
+use super::names;
 use super::schemas::{self, ResourceType};
 use super::values::Object;
 use jiff::Timestamp;
@@ -8,7 +9,7 @@ use messages::Db;
 use messages::organisation::provisioning::groups::{self, Group};
 use messages::organisation::provisioning::lookup::Lookup;
 use messages::organisation::provisioning::members::{self, Membership};
-use messages::organisation::provisioning::scim_users::{self, ScimUser};
+use messages::organisation::provisioning::scim_users::{self, ScimUser, creation_time};
 use messages::staff::users::User;
 use serde_json::{Value, json};
 use std::collections::HashMap;
@@ -150,12 +151,6 @@ fn time(ms: i64) -> String {
     Timestamp::from_millisecond(ms).unwrap_or_default().to_string()
 }
 
-/// A user's id is a UUID of version 7, which starts with the time of its making.
-pub(super) fn creation_time(user: &str) -> i64 {
-    let digits: String = user.chars().filter(|c| *c != '-').take(12).collect();
-    i64::from_str_radix(&digits, 16).unwrap_or_default()
-}
-
 /// What the provider has sent. A user who was added manually gets attributes by which a provider can match it.
 pub(super) fn user_attributes(user: &User, record: &ScimUser) -> Object {
     let mut attributes = record.attributes.0.clone();
@@ -165,6 +160,9 @@ pub(super) fn user_attributes(user: &User, record: &ScimUser) -> Object {
         attributes.insert("name".to_owned(), json!({ "formatted": user.name }));
         attributes
             .insert("emails".to_owned(), json!([{ "value": user.email, "type": "work", "primary": true }]));
+    }
+    if record.staff.is_empty() || record.is_name_made_up {
+        names::add_missing_parts(&mut attributes);
     }
     // An administrator may have disabled or enabled the user since.
     if record.staff.is_empty() || attributes.contains_key("active") {

@@ -71,6 +71,7 @@ async fn candidates(
     }
     let by_name = filter.required_text(resource_type.unique_name()).map(Lookup::Name);
     let by_external_id = filter.required_text("externalId").map(Lookup::ExternalId);
-    let lookup = by_name.or(by_external_id).unwrap_or(Lookup::All);
+    let by_email = filter.required_entry("emails").map(Lookup::Email);
+    let lookup = by_name.or(by_external_id).or(by_email).unwrap_or(Lookup::All);
     resources.find(resources.caller.store(), resource_type, lookup).await
 }

@@ -2,17 +2,16 @@
 
 use super::change::{self, Change};
 use super::failure::{Result, ScimType};
-use super::patch;
-use super::resources::{Resources, creation_time, user_attributes};
+use super::resources::{Resources, user_attributes};
 use super::schemas::ResourceType;
 use super::values::{self, Object, as_list, is_primary, text};
+use super::{names, patch};
 use crate::people::provisioning;
 use crate::people::sign_out::hand_back;
-use messages::base::limits;
 use messages::customers::backfill;
 use messages::organisation::provisioning::mappings::{self, Mapping};
-use messages::organisation::provisioning::scim_users::{self, ScimUser};
-use messages::organisation::provisioning::{deletion, due};
+use messages::organisation::provisioning::scim_users::{self, ScimUser, creation_time};
+use messages::organisation::provisioning::{deletion, due, refused_deactivations};
 use messages::sql::Json;
 use messages::staff::sessions;
 use messages::staff::users::{self, Role, User};
@@ -21,6 +20,14 @@ use serde_json::Value;
 
 /// The most bytes of one user's attributes.
 const STORED_BYTES_MAX: usize = 64 << 10;
+
+/// A change, and what becomes of its malformed attributes.
+pub(super) enum Attempt {
+    /// They refuse all of it.
+    Strict(Change),
+    /// They are passed over.
+    Lenient(Change),
+}
 
 /// Creates a user, who has no rights until groups or an administrator give some. Returns the id.
 pub(super) async fn create(resources: &Resources, change: Change) -> Result<String> {
@@ -33,7 +40,7 @@ pub(super) async fn create(resources: &Resources, change: Change) -> Result<Stri
     let attributes = changed_attributes(&blank, Object::new(), change)?;
     let mut tx = resources.caller.store().begin().await?;
     tx.exclusively("users").await?;
-    let user = save(resources, &mut tx, &blank, attributes).await?;
+    let user = save(resources, &mut tx, &blank, &ScimUser::default(), attributes).await?;
     change::record(resources, &tx, "scim/create-user", &user.id).await?;
     note_first_record(&tx, &user).await?;
     tx.commit().await?;
@@ -41,13 +48,37 @@ pub(super) async fn create(resources: &Resources, change: Change) -> Result<Stri
 }
 
 /// When it returns, a deactivated user is signed out, and the user's conversations are back in their queues.
-pub(super) async fn update(resources: &Resources, id: &str, change: Change) -> Result {
+///
+/// `active` is the value that the request gives that attribute, if any. Removing it afterwards undoes no deactivation.
+pub(super) async fn update(
+    resources: &Resources,
+    id: &str,
+    attempt: Attempt,
+    active: Option<bool>,
+) -> Result {
     let mut tx = resources.caller.store().begin().await?;
-    let former = users::lock(&tx, resources.account(), id).await?;
-    let (_, record) =
-        scim_users::load(&tx, &former.account, &[id.to_owned()]).await?.pop().unwrap_or_default();
-    let attributes = changed_attributes(&former, user_attributes(&former, &record), change)?;
-    let user = save(resources, &mut tx, &former, attributes).await?;
+    let ((former, mut record), was_refused) = scim_users::lock(&tx, resources.account(), id).await?;
+    let present = user_attributes(&former, &record);
+    let change = match attempt {
+        Attempt::Strict(change) => change,
+        Attempt::Lenient(change) => change.without_malformed(ResourceType::User.root(), &present),
+    };
+    // A whole resource may just repeat the name that it was given, but an operation means it.
+    let sets_name = matches!(&change, Change::Patch(all) if all.iter().any(|one| one.changes("displayName")));
+    let mut attributes = changed_attributes(&former, present.clone(), change)?;
+    if active == Some(false) {
+        attributes.insert("active".to_owned(), Value::Bool(false));
+    }
+    record.is_name_made_up = (record.staff.is_empty() || record.is_name_made_up)
+        && !sets_name
+        && attributes.get("displayName") == present.get("displayName");
+    if record.is_name_made_up {
+        names::follow_parts(&mut attributes, &present);
+    }
+    let user = save(resources, &mut tx, &former, &record, attributes).await?;
+    if was_refused && (user.disabled || active.is_some()) {
+        refused_deactivations::clear(&tx, &user.account, id).await?;
+    }
     let action = match (former.disabled, user.disabled) {
         (false, true) => "scim/deactivate-user",
         (true, false) => "scim/reactivate-user",
@@ -78,8 +109,9 @@ pub(super) async fn update(resources: &Resources, id: &str, change: Change) -> R
 pub(super) async fn delete(resources: &Resources, id: &str) -> Result {
     let (caller, account) = (&resources.caller, resources.account());
     let mut tx = caller.store().begin().await?;
-    let user = User { disabled: true, ..users::lock(&tx, account, id).await? };
-    users::save(&mut tx, &user).await?;
+    let former = users::lock(&tx, account, id).await?;
+    let user = User { disabled: true, ..former.clone() };
+    users::save_locked(&mut tx, &former, &user).await?;
     sessions::end_others(&mut tx, id, "").await?;
     change::record(resources, &tx, "scim/delete-user", &format!("{id}, {}", user.email)).await?;
     tx.commit().await?;
@@ -121,7 +153,13 @@ fn changed_attributes(user: &User, present: Object, change: Change) -> Result<Ob
 }
 
 /// Stores the attributes, and the address, name and state that follow from them. The caller holds the lock.
-async fn save(resources: &Resources, tx: &mut Tx, former: &User, attributes: Object) -> Result<User> {
+async fn save(
+    resources: &Resources,
+    tx: &mut Tx,
+    former: &User,
+    stored: &ScimUser,
+    attributes: Object,
+) -> Result<User> {
     change::check_names(resources, tx, ResourceType::User, &former.id, &attributes).await?;
     let email = match address(tx, &attributes).await? {
         Some(address) => address,
@@ -130,7 +168,7 @@ async fn save(resources: &Resources, tx: &mut Tx, former: &User, attributes: Obj
     };
     let disabled =
         attributes.get("active").and_then(Value::as_bool).map_or(former.disabled, |active| !active);
-    let mut user = User { email, name: full_name(&attributes), disabled, ..former.clone() };
+    let mut user = User { email, name: names::full_name(&attributes), disabled, ..former.clone() };
     if user != *former {
         user.id = users::save_locked(tx, former, &user).await?;
     }
@@ -141,9 +179,10 @@ async fn save(resources: &Resources, tx: &mut Tx, former: &User, attributes: Obj
         external_id: text(&attributes, "externalId").to_owned(),
         created_at: if former.id.is_empty() { tx.now() } else { creation_time(&user.id) },
         changed_at: tx.now(),
+        is_name_made_up: stored.is_name_made_up,
         attributes: Json(attributes),
     };
-    scim_users::save(tx, &record).await?;
+    scim_users::save(tx, &record, &stored.attributes).await?;
     Ok(user)
 }
 
@@ -173,13 +212,4 @@ async fn address(db: &Db, attributes: &Object) -> Result<Option<String>> {
         }
     }
     Ok(None)
-}
-
-/// The first that is given of: `displayName`, the first name and surname, the formatted name, and the `userName`.
-fn full_name(attributes: &Object) -> String {
-    let part = |name: &str| attributes.get("name").and_then(|parts| parts[name].as_str()).unwrap_or_default();
-    let joined = format!("{} {}", part("givenName"), part("familyName"));
-    let candidates =
-        [text(attributes, "displayName"), &joined, part("formatted"), text(attributes, "userName")];
-    candidates.into_iter().find_map(|name| limits::required("name", name).ok()).unwrap_or_default()
 }
