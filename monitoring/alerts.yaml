@@ -335,6 +335,14 @@ groups:
         annotations:
           summary: "Most requests of identity providers fail"
           runbook: docs/operate/alerts/CentralitaProvisioningFailing.md
+      - alert: CentralitaDeactivationRefused
+        expr: max by (namespace, job, account) (centralita_deactivation_refused) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A request to deactivate a user of {{ $labels.account }} was refused, in whole or in part"
+          runbook: docs/operate/alerts/CentralitaDeactivationRefused.md
       - alert: CentralitaApiKeyExpiring
         expr: max by (namespace, job, key) (centralita_api_key_expiring) > 0
         for: 5m

@@ -168,6 +168,18 @@ describe("the alerts of the web tier", { skip }, () => {
     });
   });
 
+  it("a deactivation is refused, until the provider takes it back", async () => {
+    const scim = await identityProvider(firm.web, firm.admin);
+    const [{ id }] = (await scim.get("/Users")).Resources;
+    await assertRings("DeactivationRefused", async () => {
+      assert.equal((await scim.send("DELETE", `/Users/${id}`)).status, 400);
+      await firm.settle();
+    });
+    await scim.patch(`/Users/${id}`, { op: "replace", path: "active", value: true });
+    await firm.settle();
+    await until(async () => !(await firing("DeactivationRefused")));
+  });
+
   it("a key that is in use is about to expire", () => assertRings("ApiKeyExpiring", () => firm.advance(0.8 * DAY_MS)));
 
   it("the store is marked as restored while the instance runs", async () => {

@@ -9,6 +9,7 @@ use messages::base::jobs::{self, Backlog};
 use messages::content::message::Message;
 use messages::delivery::outbox::Lane;
 use messages::organisation::api_keys;
+use messages::organisation::provisioning::refused_deactivations;
 use messages::touchpoints::health;
 use messages::{Store, leases};
 use opentelemetry::KeyValue;
@@ -32,6 +33,7 @@ pub struct Metrics {
     reached_limits: Flags,
     failing_domains: Flags,
     expiring_keys: Flags,
+    refused_deactivations: Flags,
     restored_at: Gauge<f64>,
     due_work: Gauge<f64>,
     backlogs: Flags,
@@ -126,6 +128,11 @@ impl Metrics {
                 "key",
                 "1 while an API key that is in use is about to expire, or has just expired.",
             ),
+            refused_deactivations: Flags::new(
+                "centralita.deactivation.refused",
+                "account",
+                "1 while an identity provider's request to deactivate a user stays refused, in whole or in part.",
+            ),
             due_work: age(
                 "centralita.due_work.late",
                 "How long the oldest timer or planning job has been due, by kind.",
@@ -217,6 +224,7 @@ impl Metrics {
         let failing = notices.filter(|notice| notice.kind == connections::health::Kind::Connection);
         self.failing_connections.set(failing.map(|notice| notice.id).collect());
         self.expiring_keys.set(api_keys::expiring(store).await?.into_iter().collect());
+        self.refused_deactivations.set(refused_deactivations::accounts(store).await?.into_iter().collect());
         self.backlogs.set(jobs::throttle::backlogged(store).await?.into_iter().collect());
         self.reached_limits
             .set(messages::accounts::daily_limits::reached(store).await?.into_iter().collect());
