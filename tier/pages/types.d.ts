@@ -25,6 +25,7 @@ type TextKey =
   | keyof typeof import("./texts/en/messages/mail-editor.js").staff
   | keyof typeof import("./texts/en/organisation/administration.js").staff
   | keyof typeof import("./texts/en/organisation/pictures.js").staff
+  | keyof typeof import("./texts/en/organisation/holdings.js").staff
   | keyof typeof import("./texts/en/organisation/provisioning.js").staff
   | keyof typeof import("./texts/en/organisation/quality.js").staff
   | keyof typeof import("./texts/en/organisation/rights.js").staff

@@ -10,6 +10,7 @@ import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { choices, dateTime, moment, t, word } from "../lib/text.js";
 import { call, directory } from "../shell/session.js";
+import { keyCreator } from "./organisation/key-creator.js";
 import { snippet } from "./touchpoints/install.js";
 
 const API = `${location.origin}/reporting/v1`;
@@ -97,7 +98,12 @@ export async function reportKeys(element, id) {
         (key) =>
           key.queues.length ? truncatedTags(key.queues.map(queueName).sort(compare)) : t("report_key_all_queues"),
       ],
-      [t("report_key_made"), (key) => dateTime(key.made_at), "", (key) => key.made_at],
+      [
+        t("report_key_made"),
+        (key) => [h("div", {}, dateTime(key.made_at)), keyCreator(key.creator)],
+        "",
+        (key) => key.made_at,
+      ],
       [
         t("report_key_used"),
         (key) => (key.used_at ? moment(key.used_at) : t("report_key_unused")),

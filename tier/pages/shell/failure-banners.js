@@ -41,6 +41,20 @@ function restored() {
   return h("p", "notice", t("restore_notice"), h("a", { href: url("/admin/failures") }, t("restore_notice_link")));
 }
 
+function leaversKeys() {
+  const keys = directory.leavers_keys;
+  if (!keys.length) return null;
+  /** This workspace's list comes first. Another needs a new page. @param {Api.KeyKind} kind @param {string} path */
+  function link(kind, path) {
+    const domains = keys.filter((key) => key.kind === kind).map(({ domain }) => domain);
+    const isHere = domains.includes(directory.domain.id);
+    const address = isHere ? { href: url(path) } : { href: url(path, { domain: domains[0] }), target: "_self" };
+    return domains.length > 0 && h("a", address, word("leavers_keys", kind));
+  }
+  const text = t("leavers_keys_notice", { count: keys.length });
+  return h("p", "notice", text, link("api", "/admin/api-keys"), link("reporting", "/admin/report-keys"));
+}
+
 function emergencyCall() {
   const notice = directory.emergency_notice;
   if (!notice || notice.shown_until < Date.now()) return null;
@@ -48,4 +62,11 @@ function emergencyCall() {
 }
 
 /** The frame draws them again each second. */
-export const notices = () => [emergencyCall(), restored(), failingTouchpoints(), failingAutomations(), reachedLimit()];
+export const notices = () => [
+  emergencyCall(),
+  restored(),
+  failingTouchpoints(),
+  failingAutomations(),
+  reachedLimit(),
+  leaversKeys(),
+];

@@ -6,6 +6,7 @@ import { describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { staff as sentences } from "../../pages/texts/en/audit.js";
 import { staff as spanishSentences } from "../../pages/texts/es/audit.js";
+import { identityProvider } from "../harness/auth/scim.js";
 import {
   assertAccessible,
   button,
@@ -19,10 +20,17 @@ import {
 import { eventuallyEqual, eventuallyMatch } from "../harness/browser/eventually.js";
 import { pageModule } from "../harness/browser/modules.js";
 import { pageForm, saveForm } from "../harness/browser/page-form.js";
-import { company, PASSWORD, request, setUp, signIn } from "../harness/company.js";
+import { simulatedMailbox } from "../harness/cases/company.js";
+import { company, PASSWORD, request, setUp, signIn, user } from "../harness/company.js";
+import { assignment, withOrganisation } from "../harness/organisation.js";
+import { directoryOf } from "../harness/pages/import-modules.js";
 import { addPeople, addQueues } from "../harness/people.js";
 import { ROOT } from "../harness/processes.js";
+import { reviewingCompany } from "../harness/reports/quality-reviews.js";
 import { sharedAccount } from "../harness/shared-account.js";
+import { runSql } from "../harness/store/sql.js";
+import { apiClient } from "../integrations/rest-api.js";
+import { draft, publish, shift, week } from "../planning/published-week.js";
 
 const row = (page, name) => page.getByRole("row", { name });
 const go = (page, name) => page.getByRole("link", { name, exact: true }).click();
@@ -215,6 +223,7 @@ describe("people", () => {
     await press(dialog, "Disable");
     await page.getByRole("dialog", { name: "Disable" }).waitFor();
     await submit(page, {}, "Disable");
+    await press(page.getByRole("dialog", { name: "What they still hold" }), "Close");
     await row(page, /Ben Okafor 2.*Disabled/).waitFor();
     await page.getByLabel("Ana Ruiz 1: select").press("Enter");
     await page.getByRole("heading", { name: "Ana Ruiz 1" }).waitFor();
@@ -404,5 +413,157 @@ describe("people", () => {
     await row(page, /Bea Audit.*Wrong password/).waitFor();
     await fill(page, { "Entry type": "All except sign-ins" });
     await see(page, "Nothing matches.");
+  });
+
+  describe("a leaver", () => {
+    const WHOLE = assignment("administrator", "account");
+
+    async function createKeys(creator, name) {
+      const api = await creator.call("api-keys/create", { name, assignment: WHOLE, days: 30 });
+      return { api, reporting: await creator.call("report-keys/create", { name, access: "figures" }) };
+    }
+
+    async function revokeKeys(admin, { api, reporting }) {
+      await admin.call("api-keys/revoke", { id: api.id });
+      await admin.call("report-keys/revoke", { id: reporting.id });
+    }
+
+    const creatorsOf = async (admin, name) =>
+      [...(await admin.call("api-keys")), ...(await admin.call("report-keys"))]
+        .filter((key) => key.name === name)
+        .map(({ creator }) => creator);
+
+    it("leaves keys that keep working and are marked, whichever way the person left", async () => {
+      const firm = withOrganisation(account, await company(account));
+      const { admin } = firm;
+      const scim = await identityProvider(account.web, admin);
+      const rest = apiClient(account.web, (await createKeys(admin, "Own")).api.secret);
+      const agent = await firm.agent("Agent");
+      const noticed = async (viewer) =>
+        (await directoryOf(account, { admin: viewer, domain: firm.domain })).leavers_keys?.map(({ id }) => id);
+      for (const [name, leave] of Object.entries({
+        form: (id) => firm.change(id, { disabled: true }),
+        bulk: (id) => admin.call("people/disable", { people: [id] }),
+        rest: (id) => rest.patch(`/people/${id}`, { disabled: true }),
+        scim: (id) => scim.patch(`/Users/${id}`, { op: "replace", path: "active", value: false }),
+        deletion: (id) => scim.succeed("DELETE", `/Users/${id}`),
+      })) {
+        const leaver = await firm.person(name, WHOLE);
+        const keys = await createKeys(leaver, name);
+        const both = (has_left) => Array(2).fill({ id: leaver.id, name, has_left });
+        assert.deepEqual([await creatorsOf(admin, name), await noticed(admin)], [both(false), []]);
+        await leave(leaver.id);
+        if (name === "deletion") await scim.user("Newcomer", { userName: leaver.email });
+        assert.deepEqual(await creatorsOf(admin, name), both(true));
+        assert.deepEqual([await noticed(admin), await noticed(agent)], [[keys.api.id, keys.reporting.id], []]);
+        await apiClient(account.web, keys.api.secret).get("/queues");
+        const headers = { authorization: `Bearer ${keys.reporting.secret}` };
+        assert.equal((await fetch(`${account.web}/reporting/v1/reports`, { headers })).status, 200);
+        await revokeKeys(admin, keys);
+      }
+      // Only people create keys, so each has a person as its creator.
+      const asKey = await request(`${account.web}/api/api-keys/create`, {}, { authorization: `Bearer ${rest.secret}` });
+      assert.equal(asKey.status, 401);
+    });
+
+    it("is not given an older key because of its address", async () => {
+      const firm = withOrganisation(account, await company(account));
+      const ana = await firm.person("Ana", WHOLE);
+      const keys = await createKeys(ana, "Old");
+      for (const table of ["api_key", "report_key"])
+        runSql(account.server, `UPDATE ${table} SET creator = '' WHERE creator = '${ana.id}'`);
+      await firm.change(ana.id, { disabled: true });
+      assert.deepEqual(await creatorsOf(firm.admin, "Old"), [null, null]);
+      assert.equal((await firm.admin.call("api-keys"))[0].created_by, ana.email);
+      const { groups, keys_without_creator } = await firm.admin.call("people/holdings", { id: ana.id });
+      assert.deepEqual([groups, keys_without_creator], [[], 2]);
+      await revokeKeys(firm.admin, keys);
+    });
+
+    /** Dora holds something of nearly every kind, and keys in a second workspace. */
+    async function busyPerson() {
+      const firm = await reviewingCompany(account);
+      const { admin } = firm;
+      const other = await company(account, { name: `Lisbon ${crypto.randomUUID().slice(0, 4)}` });
+      const dora = await firm.agent("Dora Gil", [firm.support], "administrator");
+      const keys = await createKeys(dora, "Payroll");
+      const elsewhere = await createKeys(user({ ...account, cookie: dora.cookie }, other.domain), "Warehouse");
+      await dora.call("wallboard-links/create", { name: "Ground floor", view: { period: "60", zone: "UTC" } });
+      await dora.call("reports/schedule", { report: "queues", plan: { hour: 6, zone: "UTC", users: [dora.id] } });
+      await firm.addReview(dora, await firm.served(firm.ana));
+      await draft(admin, dora, [shift(0, 6), shift(1, 6)]);
+      await publish(admin);
+      await dora.call("my-week/create-link");
+      await admin.call("people/reset", { id: dora.id });
+      const created_at = Date.now() - 60_000;
+      const cases = Array.from({ length: 13 }, (_, index) => ({
+        external_id: String(index),
+        state: index ? "pending" : "solved",
+        queue: index % 2 ? firm.support : firm.billing,
+        owner: dora.agent,
+        customer_email: address("customer"),
+        created_at,
+        messages: [{ sent_at: created_at, author: "customer", text: "Hello" }],
+      }));
+      await admin.call("cases/import", { touchpoint: await simulatedMailbox(firm), cases });
+      await firm.settle();
+      const cleanUp = () => Promise.all([revokeKeys(admin, keys), revokeKeys(other.admin, elsewhere)]);
+      return { firm, other, dora, cleanUp };
+    }
+
+    it("holds things in several workspaces, of which each viewer sees what their rights show", async () => {
+      const { firm, other, dora, cleanUp } = await busyPerson();
+      const holdings = (viewer, { id } = dora) => viewer.call("people/holdings", { id, language: "es" });
+      const counts = ({ groups }) =>
+        groups
+          .map(({ kind, domain, count }) => `${count} ${kind}${domain === other.domain ? " elsewhere" : ""}`)
+          .sort();
+      const all = await holdings(firm.admin);
+      const once = [
+        "api_key",
+        "report_key",
+        "wallboard_link",
+        "password_link",
+        "calendar_link",
+        "mailed_report",
+        "review",
+      ];
+      const ones = [...once, "api_key elsewhere", "report_key elsewhere"].map((kind) => `1 ${kind}`);
+      assert.deepEqual(counts(all), [...ones, "12 case", "2 shift"].sort());
+      const listed = (kind) => all.groups.find((group) => group.kind === kind).listed;
+      assert.deepEqual(
+        [listed("case").length, listed("shift")[0].id, listed("mailed_report")[0].name],
+        [10, week, "Colas"],
+      );
+      assert.deepEqual(all.restricted, []);
+
+      const here = (role) => assignment(role, "domains", firm.domain);
+      const ofSupport = assignment(await firm.role(["conversations.view"]), "queues", firm.support);
+      const viewer = await firm.person("Viewer", here(await firm.role(["people.manage"])), here("agent"), ofSupport);
+      await assert.rejects(holdings(viewer), { status: 403 });
+      await assert.rejects(holdings(firm.lena), { status: 403 });
+      await firm.change(dora.id, { role: "agent" });
+      const part = await holdings(viewer);
+      assert.deepEqual(counts(part), ["1 calendar_link", "1 password_link", "6 case"]);
+      assert.ok(part.restricted.includes("api_key") && part.restricted.includes("case"));
+      const stranger = await setUp(account.web, await account.cluster.link(), address("stranger"));
+      await assert.rejects(holdings((await company(stranger)).admin), { status: 404 });
+      await cleanUp();
+    });
+
+    it("is disabled in the form, which leads to what they hold and on to the marked keys", needsBrowser, async () => {
+      const { firm, dora, cleanUp } = await busyPerson();
+      const page = await firm.admin.page(`/admin/people/${dora.id}`);
+      await pageForm(page).getByLabel("Disabled").check();
+      await press(pageForm(page), "Save");
+      await page.getByRole("heading", { name: "What Dora Gil still holds" }).waitFor();
+      await see(page, "4 keys still work although their creators have left.");
+      await see(page.getByRole("region", { name: "Wallboard links" }), "Ground floor");
+      await assertAccessible(page);
+      await page.getByRole("region", { name: "Reporting keys" }).getByRole("link", { name: "Payroll" }).click();
+      await see(row(page, /Payroll/), "Creator has left");
+      await cleanUp();
+      await page.getByText("still work although").waitFor({ state: "detached" });
+    });
   });
 });

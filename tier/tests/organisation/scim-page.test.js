@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { mockProvider } from "../harness/auth/oidc-provider.js";
-import { identityProvider } from "../harness/auth/scim.js";
+import { identityProvider, USER } from "../harness/auth/scim.js";
 import { assertAccessible, fill, idle, needsBrowser, press, see } from "../harness/browser/chromium.js";
 import { eventuallyEqual } from "../harness/browser/eventually.js";
 import { pageForm, saveForm } from "../harness/browser/page-form.js";
@@ -19,6 +19,8 @@ describe("the page for provisioning", () => {
     await scim.group("Team North", [ana, ben]);
     await scim.group("Billing <b>experts</b>", [ben]);
     await firm.team("Night", [ana]);
+    const conflict = { schemas: [USER], userName: ana.userName, active: false };
+    await scim.send("PUT", `/Users/${(await scim.user("Carla Sol")).id}`, conflict);
     const { web } = (await mockProvider(account)).tier;
     const page = await user({ ...account, web }, firm.domain).page("/admin/provisioning");
     await see(page, `${web}/scim/v2`);
@@ -35,7 +37,11 @@ describe("the page for provisioning", () => {
     await see(page, "Member of the team that * names");
     await see(page, "1 person did not get everything");
     await see(page, /another team manually/);
+    const refused = page.getByRole("table", { name: "Refused deactivations" });
+    await see(refused, /a user name that another person has/);
     await assertAccessible(page);
+    await press(refused, "Dismiss");
+    await refused.waitFor({ state: "detached" });
 
     await page.getByLabel("Search groups").fill("BILL");
     await see(page, "Showing 1 of 2 groups.");

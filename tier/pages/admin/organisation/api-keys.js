@@ -13,6 +13,7 @@ import { postponeReload } from "../../shell/postponed-reload.js";
 import { call, navigate, now, url } from "../../shell/session.js";
 import { snippet } from "../touchpoints/install.js";
 import { assignmentControl, roleName, scopeText } from "./assignment-field.js";
+import { keyCreator } from "./key-creator.js";
 
 const DAYS_USUAL = 365;
 /** The server's limit. */
@@ -104,7 +105,12 @@ export async function apiKeysPage(element, id) {
       [t("role"), ({ assignment }) => twoLines(roleName(roles, assignment.role), scopeText(assignment)), "prose"],
       [t("api_key_expiry"), expiry, "", (key) => key.expires_at],
       [t("report_key_used"), lastUse, "unbroken", (key) => key.used_at],
-      [t("report_key_made"), (key) => twoLines(date(key.created_at), key.created_by), "prose", (key) => key.created_at],
+      [
+        t("report_key_made"),
+        (key) => [h("div", {}, date(key.created_at)), keyCreator(key.creator, key.created_by)],
+        "prose",
+        (key) => key.created_at,
+      ],
     ],
     controls,
     none: t("empty_keys"),

@@ -11,7 +11,7 @@ import { has } from "../../shell/rights.js";
 import { call, directory } from "../../shell/session.js";
 import { assignmentControl, roleChoices } from "../organisation/assignment-field.js";
 import { mayArrangeTeams, NO_TEAM, teamChoices } from "../organisation/team-field.js";
-import { capacityField, queueChoices, skillFields } from "./form.js";
+import { capacityField, holdingsAddress, queueChoices, skillFields } from "./form.js";
 import { invite } from "./invitations.js";
 import { mainRoleChoices } from "./roles.js";
 
@@ -126,7 +126,23 @@ async function setCapacity(ids) {
 async function disable(ids) {
   const text = `${t("disable_text")} ${counted(ids)}`;
   const isSure = await ask(t("disable"), { text, verb: t("disable"), danger: true, action() {} });
-  return isSure && change("disable", "people/disable", ids);
+  if (!isSure) return false;
+  await change("disable", "people/disable", ids);
+  await offerHoldings(ids);
+  return true;
+}
+
+/** A report of those who were left out is read first. @param {string[]} ids */
+async function offerHoldings(ids) {
+  const report = document.querySelector("dialog[open]");
+  if (report) await new Promise((resolve) => report.addEventListener("close", resolve));
+  const chosen = new Set(ids);
+  const disabled = (await call("people/names", { state: "disabled" })).filter(({ id }) => chosen.has(id));
+  if (!disabled.length) return;
+  /** @param {Api.PersonName} person */
+  const item = ({ id, name }) => h("li", {}, h("a", { href: holdingsAddress(id), onclick: () => box.close() }, name));
+  const content = h("div", "stack", h("p", {}, t("holdings_after_disabling")), h("ul", {}, disabled.map(item)));
+  const box = dialog(t("holdings"), content);
 }
 
 /** The changes that the user may make: the usual ones, and those behind "More". @param {Api.RoleList} roles @returns {Record<"usual" | "more", Change[]>} */

@@ -194,12 +194,16 @@ async function resetSecondFactor({ id, name }) {
   if (isDone) toast(t("second_factor_was_reset"));
 }
 
+/** The page of what a user still holds. @param {string} id */
+export const holdingsAddress = (id) => url(`/admin/people/${id}/holdings`);
+
 /** @param {Api.User} user @param {boolean} hasSecondFactor */
 const userActions = (user, hasSecondFactor) => [
   Boolean(user.agent) &&
     button(t("own_absence"), async () => (await import("../../cases/preferences.js")).editAbsence(user), {
       look: "quiet",
     }),
+  button(t("holdings"), () => navigate(holdingsAddress(user.id)), { look: "quiet" }),
   hasSecondFactor && button(t("reset_second_factor"), () => resetSecondFactor(user), { look: "quiet" }),
   button(t("reset_password"), () => resetPassword(user.id), { look: "quiet" }),
   button(t("end_sessions"), () => call("users/sign-out", { id: user.id }).then(() => toast(t("sessions_ended"))), {
@@ -271,7 +275,8 @@ export async function personPage(element, id) {
       await attempt(() => call("people/picture", { id: savedId, content: saved.new_picture }));
     // The invitation comes first, so that the list shows it.
     if (saved.email && !saved.password && !known.user) await attempt(() => invite([savedId]));
-    if (element.isConnected) leaveForm(back);
+    const hasLeft = saved.disabled && !known.user?.disabled;
+    if (element.isConnected) leaveForm(hasLeft ? holdingsAddress(savedId) : back);
   };
   showForm(element, question, { onSaved, cancelAddress: back });
 }

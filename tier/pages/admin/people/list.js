@@ -15,7 +15,7 @@ import { call, directory, navigate, url } from "../../shell/session.js";
 import { roleChoices } from "../organisation/assignment-field.js";
 import { NO_TEAM, teamChoices } from "../organisation/team-field.js";
 import { addMembers, allowedChanges, chooseChange, leave } from "./bulk-actions.js";
-import { openPerson, personPage, queueChoices } from "./form.js";
+import { holdingsAddress, openPerson, personPage, queueChoices } from "./form.js";
 import { invite } from "./invitations.js";
 import { roleNames } from "./roles.js";
 
@@ -91,6 +91,7 @@ function peopleList({ title, filters, roles, changes, none, onquery, hasCalls },
         t("invite"),
         changing(() => invite([person.id])),
       ),
+    mayChange && person.state === "disabled" && button(t("holdings"), () => navigate(holdingsAddress(person.id))),
     // Among a queue's members it would read as "remove from this queue".
     mayChange &&
       person.state === "no_sign_in" &&
@@ -144,8 +145,9 @@ function visibleTeams() {
   return teamChoices().filter(([id]) => area.teams.includes(id));
 }
 
-/** The address keeps the search, the filters, the order and the page. @param {HTMLElement} element @param {string} [id] */
-export async function people(element, id) {
+/** The address keeps the search, the filters, the order and the page. @param {HTMLElement} element @param {string} [id] @param {AbortSignal} [_] @param {string} [part] */
+export async function people(element, id, _, part) {
+  if (id && part === "holdings") return (await import("./holdings.js")).holdingsPage(element, id);
   if (id) return personPage(element, id);
   const first = queryInAddress();
   const { queue, team, role, state } = Object.fromEntries(new URLSearchParams(location.search));

@@ -75,6 +75,8 @@ export async function provisioningPage(element, id, signal) {
   mappings.append(progress.element);
   const usesClaim = settings.has_single_sign_on || Boolean(settings.claim);
   const claim = usesClaim ? claimForm(settings, progress.refresh) : undefined;
-  element.append(h("div", "stack provisioning", connectionSection(claim?.element), mappings, groups));
+  element.append(
+    h("div", "stack provisioning", progress.deactivations, connectionSection(claim?.element), mappings, groups),
+  );
   if (claim) guardLeaving(claim.element, claim.hasChanges);
 }

@@ -1,4 +1,4 @@
-// How many people are waiting for the mappings, and who did not get everything.
+// How many people are waiting for the mappings, who did not get everything, and whose deactivation was refused.
 
 import { causeOf } from "../../components/bulk-changes.js";
 import { h, patch } from "../../lib/dom.js";
@@ -6,6 +6,7 @@ import { coalesce, sleep } from "../../lib/net.js";
 import { t } from "../../lib/text.js";
 import { button, table } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
+import { refusedDeactivations } from "./refused-deactivations.js";
 
 const BUSY_POLL_MS = 1000;
 const IDLE_POLL_MS = 10_000;
@@ -27,8 +28,10 @@ function refusals({ refused, refused_total }, retry) {
 export async function progressSection(signal) {
   const line = h("p", { class: "muted", role: "status" });
   const element = h("div", "stack");
+  const deactivations = h("section", "stack deactivations");
   let [isBusy, wasBusy, readAt] = [false, false, 0];
 
+  /** @type {() => Promise<void>} */
   const refresh = coalesce(async () => {
     readAt = performance.now();
     const status = await call("provisioning/status");
@@ -37,6 +40,7 @@ export async function progressSection(signal) {
     const finished = wasBusy && !status.refused_total ? t("mappings_applied") : "";
     patch(line, isBusy ? t("mappings_due", { count: status.due }) : finished);
     patch(element, refusals(status, retry));
+    patch(deactivations, refusedDeactivations(status.refused_deactivations, refresh));
   });
 
   async function retry() {
@@ -54,5 +58,5 @@ export async function progressSection(signal) {
 
   await refresh();
   void poll();
-  return { element: h("div", {}, line, element), refresh };
+  return { element: h("div", {}, line, element), deactivations, refresh };
 }

@@ -85,6 +85,7 @@ export const staff = {
   "audit_action.provisioning/delete-mapping": "Deleted a group mapping",
   "audit_action.provisioning/save-claim": "Set the claim with the groups",
   "audit_action.provisioning/retry": "Applied group mappings again",
+  "audit_action.provisioning/dismiss-refusal": "Dismissed a refused deactivation",
 
   // Settings
   "audit_action.Admin/CreateDomain": "Created a workspace",
@@ -320,6 +321,7 @@ export const staff = {
   "refusal.DISABLED": "User is disabled",
   "refusal.UNVERIFIED_ADDRESS": "Address not verified",
   "refusal.OTHER_PERSON": "Another person",
+  "refusal.LAST_ADMINISTRATOR": "Last administrator",
   "refusal.FORBIDDEN": "Not allowed",
   "refusal.INVALID": "Not valid",
   "refusal.UNKNOWN": "Not found",

@@ -457,6 +457,12 @@ export const staff = {
   restore_notice_link: "What to do",
   emergency_notice: "{name} dialled an emergency number ({time}). Find out whether they need help, and where they are.",
   daily_limit_notice: "A daily limit has been reached.",
+  leavers_keys_notice: {
+    one: "{count} key still works although its creator has left.",
+    other: "{count} keys still work although their creators have left.",
+  },
+  "leavers_keys.api": "API keys",
+  "leavers_keys.reporting": "Reporting keys",
   touchpoints_failing: { one: "{count} touchpoint is failing.", other: "{count} touchpoints are failing." },
   templates: "Templates",
   date: "Date",

@@ -312,6 +312,11 @@ export const staff = {
   second_factor_was_reset: "Se ha restablecido el segundo factor.",
   disable: "Desactivar",
   disable_text: "Se cierran sus sesiones, y sus conversaciones vuelven a las colas.",
+  holdings: "Lo que aún tiene",
+  holdings_after_disabling:
+    "Las claves que crearon siguen funcionando. Mira lo que aún tiene cada persona y traspásalo.",
+  key_creator_left: "Su creador ya no está",
+  key_creator_unknown: "No consta su creador",
   enable: "Activar",
   invite: "Invitar",
   invitations: "Invitaciones",

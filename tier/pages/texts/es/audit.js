@@ -86,6 +86,7 @@ export const staff = {
   "audit_action.provisioning/delete-mapping": "Eliminó una asignación de grupo",
   "audit_action.provisioning/save-claim": "Fijó el claim de los grupos",
   "audit_action.provisioning/retry": "Volvió a aplicar las asignaciones de grupos",
+  "audit_action.provisioning/dismiss-refusal": "Descartó una desactivación rechazada",
 
   // Settings
   "audit_action.Admin/CreateDomain": "Creó un espacio de trabajo",
@@ -322,6 +323,7 @@ export const staff = {
   "refusal.DISABLED": "Usuario desactivado",
   "refusal.UNVERIFIED_ADDRESS": "Dirección sin verificar",
   "refusal.OTHER_PERSON": "Otra persona",
+  "refusal.LAST_ADMINISTRATOR": "Último administrador",
   "refusal.FORBIDDEN": "No permitido",
   "refusal.INVALID": "No válido",
   "refusal.UNKNOWN": "No encontrado",

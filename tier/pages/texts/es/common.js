@@ -464,6 +464,12 @@ export const staff = {
   restore_notice_link: "Qué hacer",
   emergency_notice: "{name} marcó un número de emergencia ({time}). Averigua si necesita ayuda y dónde está.",
   daily_limit_notice: "Se ha alcanzado un límite diario.",
+  leavers_keys_notice: {
+    one: "{count} clave sigue funcionando aunque quien la creó ya no está.",
+    other: "{count} claves siguen funcionando aunque quienes las crearon ya no están.",
+  },
+  "leavers_keys.api": "Claves de API",
+  "leavers_keys.reporting": "Claves de informes",
   touchpoints_failing: {
     one: "{count} punto de contacto está fallando.",
     other: "{count} puntos de contacto están fallando.",

@@ -46,6 +46,16 @@ export const staff = {
     other: "Applying the mappings: {count} people are left.",
   },
   mappings_applied: "The mappings have been applied to everybody.",
+  deactivations_refused: "Refused deactivations",
+  deactivations_refused_text: "Each stays here until the provider’s request succeeds, or you dismiss it.",
+  deactivation_access: "Access",
+  deactivation_time: "Refused",
+  deactivation_has_access: "Still has access",
+  deactivation_failed: "A part of the request could not be applied.",
+  "deactivation_reason.LAST_ADMINISTRATOR":
+    "This is the last administrator. Appoint another one, and then disable this person.",
+  "deactivation_reason.CONFLICT": "The request also gives an address or a user name that another person has.",
+  "deactivation_reason.INVALID": "A part of the request is not valid. Check the attribute mappings at the provider.",
   mappings_refused: { one: "{count} person did not get everything", other: "{count} people did not get everything" },
 
   provisioned_groups: "Groups from SCIM",

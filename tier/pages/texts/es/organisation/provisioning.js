@@ -47,6 +47,18 @@ export const staff = {
     other: "Aplicando las asignaciones: quedan {count} personas.",
   },
   mappings_applied: "Las asignaciones se han aplicado a todas las personas.",
+  deactivations_refused: "Desactivaciones rechazadas",
+  deactivations_refused_text: "Cada una sigue aquí hasta que la solicitud del proveedor se acepte o la descartes.",
+  deactivation_access: "Acceso",
+  deactivation_time: "Rechazada",
+  deactivation_has_access: "Aún tiene acceso",
+  deactivation_failed: "No se pudo aplicar una parte de la solicitud.",
+  "deactivation_reason.LAST_ADMINISTRATOR":
+    "Es el último administrador. Nombra a otro y después desactiva a esta persona.",
+  "deactivation_reason.CONFLICT":
+    "La solicitud también asigna una dirección o un nombre de usuario que tiene otra persona.",
+  "deactivation_reason.INVALID":
+    "Una parte de la solicitud no es válida. Revisa las asignaciones de atributos en el proveedor.",
   mappings_refused: {
     one: "{count} persona no lo ha recibido todo",
     other: "{count} personas no lo han recibido todo",

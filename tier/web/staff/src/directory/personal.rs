@@ -3,12 +3,14 @@
 use super::shared::Shared;
 use crate::calls::browser_phones::BrowserPhone;
 use crate::desk::phone_lines::{self, CallLine};
+use crate::organisation::key_creators;
 use messages::accounts::domains::{self, Domain};
 use messages::automations::connections::health::Notice;
 use messages::content::pictures;
 use messages::customers::companies;
 use messages::maintenance::restore_notice;
 use messages::organisation::area::Area;
+use messages::organisation::key_creators::CreatedKey;
 use messages::organisation::rights::Right;
 use messages::staff::users::User;
 use messages::staff::{phones, signatures};
@@ -47,6 +49,8 @@ answers! {
         daily_limit_until: Option<i64>,
         /// For administrators: whether a restore awaits them.
         has_restore_notice: bool,
+        /// For administrators: the working keys whose creator has left.
+        leavers_keys: Vec<CreatedKey>,
         /// For supervisors and administrators: a recent call to an emergency number.
         emergency_notice: Option<EmergencyNotice>,
         has_companies: bool,
@@ -102,6 +106,7 @@ impl Personal {
             },
             has_restore_notice: caller.has(Right::ManageSettings)
                 && restore_notice::find(store, &caller.user.account).await?.is_some(),
+            leavers_keys: key_creators::left_behind(caller).await?,
             emergency_notice: if caller.has(Right::ViewLive) || caller.has(Right::ManageSettings) {
                 emergency_notice::find(store, domain).await?
             } else {

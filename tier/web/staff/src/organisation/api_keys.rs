@@ -1,13 +1,26 @@
 //! The endpoints for the keys of the REST API and of SCIM.
 
+use super::key_creators::{self, Authorship};
 use crate::done;
+use messages::base::signals::Topic;
 use messages::organisation::api_keys::{self, ApiKey, NewKey, Settings};
 use web_base::Caller;
 use web_base::Result;
-use web_base::api::{Id, Nothing};
+use web_base::api::{Id, Nothing, answers};
 
-pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ApiKey>> {
-    Ok(api_keys::list(caller.store(), &caller.domain.id).await?)
+answers! {
+    pub(crate) struct ListedApiKey {
+        #[serde(flatten)]
+        key: ApiKey,
+        #[serde(flatten)]
+        authorship: Authorship,
+    }
+}
+
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ListedApiKey>> {
+    let authorship = key_creators::finder(caller).await?;
+    let keys = api_keys::list(caller.store(), &caller.domain.id).await?.into_iter();
+    Ok(keys.map(|key| ListedApiKey { authorship: authorship(&key.id), key }).collect())
 }
 
 pub(crate) async fn create(caller: &Caller, mut settings: Settings) -> Result<NewKey> {
@@ -23,5 +36,6 @@ pub(crate) async fn revoke(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     caller.check_may_grant(&caller.organisation().await?.grants_of(&key.assignment))?;
     let tx = caller.store().begin().await?;
     api_keys::revoke(&tx, &key).await?;
+    tx.wake(Topic::Directory(&caller.domain.id));
     done(tx).await
 }

@@ -1,6 +1,7 @@
 //! The endpoints for teams, roles, statuses, API keys, provisioning, and the way in which people sign in.
 
 pub(crate) mod api_keys;
+pub(crate) mod key_creators;
 pub(crate) mod provisioning;
 pub mod roles;
 pub(crate) mod sign_in_rule;
@@ -39,6 +40,7 @@ pub(crate) const FEATURE: Feature = Feature {
             "provisioning/delete-mapping" => provisioning::delete_mapping,
             "provisioning/save-claim" => provisioning::save_claim,
             "provisioning/retry" => provisioning::retry,
+            "provisioning/dismiss-refusal" => provisioning::dismiss_refusal,
             "sign-in-rule" => sign_in_rule::get,
             "sign-in-rule/save" => sign_in_rule::save;
     },

@@ -5,6 +5,7 @@ use messages::organisation::provisioning::claims::{self, ClaimSettings};
 use messages::organisation::provisioning::due;
 use messages::organisation::provisioning::groups::{self, GroupSize};
 use messages::organisation::provisioning::mappings::{self, Mapping, TeamPosition};
+use messages::organisation::provisioning::refused_deactivations::{self, RefusedDeactivation};
 use messages::organisation::provisioning::results::{self, RefusedUser};
 use messages::organisation::rights::Right;
 use serde_json::json;
@@ -46,6 +47,8 @@ answers! {
         /// The first page of those who did not get everything.
         refused: Vec<RefusedUser>,
         refused_total: usize,
+        /// The first page of those that have not been put right.
+        refused_deactivations: Vec<RefusedDeactivation>,
     }
 
     pub(crate) struct ProvisionedGroups {
@@ -72,6 +75,7 @@ pub(crate) async fn status(caller: &Caller, _: Nothing) -> Result<ProvisioningSt
         due: due::count(store, account).await?,
         refused: results::refused(store, account).await?,
         refused_total: results::refused_ids(store, account).await?.len(),
+        refused_deactivations: refused_deactivations::list(store, account).await?,
     })
 }
 
@@ -143,5 +147,12 @@ pub(crate) async fn retry(caller: &Caller, _: Nothing) -> Result<Nothing> {
     let refused = results::refused_ids(caller.store(), &caller.user.account).await?;
     let tx = caller.store().begin().await?;
     due::add(&tx, &refused).await?;
+    done(tx).await
+}
+
+/// Takes a user's refused deactivation off the list, until the provider tries again.
+pub(crate) async fn dismiss_refusal(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+    let tx = caller.store().begin().await?;
+    refused_deactivations::clear(&tx, &caller.user.account, &id).await?;
     done(tx).await
 }

@@ -5,6 +5,7 @@ pub(crate) mod bulk_desks;
 pub(crate) mod bulk_queues;
 pub mod changes;
 pub(crate) mod form;
+mod holdings;
 pub(crate) mod imports;
 mod invitations;
 pub mod person;
@@ -31,6 +32,7 @@ pub(crate) const FEATURE: Feature = Feature {
         [ManagePeople, ViewAuditLog]:
             "users" => users::list;
         [ManagePeople]:
+            "people/holdings" => holdings::get,
             "people/save" => person::save,
             "people/delete" => person::delete,
             "people/join" => bulk_desks::join,
@@ -65,6 +67,7 @@ pub(crate) const FEATURE: Feature = Feature {
         "people",
         "people/names",
         "people/get",
+        "people/holdings",
         "users",
         "first-steps",
         "queues/channel-targets",

@@ -173,6 +173,10 @@ pub(crate) async fn store(
     if extras.password_hash.is_some() || user.disabled || extras.reset_sso {
         sessions::end_others(&mut tx, &id, &caller.session).await?;
     }
+    if former.disabled && !user.disabled {
+        // The caller's notice of keys that were left behind may end.
+        tx.wake(messages::base::signals::Topic::User(&caller.user.id));
+    }
     tx.commit().await?;
     if user.disabled {
         hand_back(caller, user).await;

@@ -1,12 +1,14 @@
 //! The endpoints for the keys of the reporting API.
 
 use crate::done;
+use crate::organisation::key_creators::{self, Authorship};
+use messages::base::signals::Topic;
 use messages::organisation::area::Area;
 use messages::organisation::rights::Right;
 use reports::api_keys::{self, Access, Key, NewKey, Settings};
 use web_base::Caller;
 use web_base::Result;
-use web_base::api::{Id, Nothing, requests};
+use web_base::api::{Id, Nothing, answers, requests};
 use web_base::auth::caller::missing_right;
 
 requests! {
@@ -28,14 +30,25 @@ fn check_may_grant(caller: &Caller, settings: &Settings) -> Result {
         .map_or(Ok(()), |right| Err(missing_right(right)))
 }
 
-pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<Key>> {
-    Ok(api_keys::list(caller.store(), &caller.domain.id).await?)
+answers! {
+    pub(crate) struct ListedReportingKey {
+        #[serde(flatten)]
+        key: Key,
+        #[serde(flatten)]
+        authorship: Authorship,
+    }
+}
+
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ListedReportingKey>> {
+    let authorship = key_creators::finder(caller).await?;
+    let keys = api_keys::list(caller.store(), &caller.domain.id).await?.into_iter();
+    Ok(keys.map(|key| ListedReportingKey { authorship: authorship(&key.id), key }).collect())
 }
 
 pub(crate) async fn create(caller: &Caller, settings: Settings) -> Result<NewKey> {
     check_may_grant(caller, &settings)?;
     let tx = caller.store().begin().await?;
-    let made = api_keys::create(&tx, &caller.domain.id, settings).await?;
+    let made = api_keys::create(&tx, &caller.user.id, &caller.domain.id, settings).await?;
     tx.commit().await?;
     Ok(made)
 }
@@ -58,5 +71,6 @@ pub(crate) async fn change(caller: &Caller, request: ReportingKeyChange) -> Resu
 pub(crate) async fn revoke(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     let tx = caller.store().begin().await?;
     api_keys::revoke(&tx, &caller.domain.id, &id).await?;
+    tx.wake(Topic::Directory(&caller.domain.id));
     done(tx).await
 }
