@@ -1,8 +1,10 @@
 //! The index of the addresses in users' attribute `emails`.
 
-use super::scim_users::{Attributes, ScimUser};
 use crate::sql::Statement;
 use crate::{Result, Tx, encryption};
+
+/// The attributes of a SCIM resource.
+pub type Attributes = serde_json::Map<String, serde_json::Value>;
 
 /// An address may be of any length, which an index cannot hold. Filters ignore its case.
 pub(super) fn hash(address: &str) -> String {
@@ -15,8 +17,14 @@ fn hashes(attributes: &Attributes) -> Vec<String> {
 }
 
 /// Replaces the addresses of the attributes that were stored before, in one statement at most.
-pub(super) async fn replace(tx: &Tx, record: &ScimUser, former: &Attributes) -> Result {
-    let (mut wanted, former) = (hashes(&record.attributes), hashes(former));
+pub(super) async fn replace(
+    tx: &Tx,
+    account: &str,
+    user: &str,
+    present: &Attributes,
+    former: &Attributes,
+) -> Result {
+    let (mut wanted, former) = (hashes(present), hashes(former));
     if wanted == former {
         return Ok(());
     }
@@ -25,7 +33,7 @@ pub(super) async fn replace(tx: &Tx, record: &ScimUser, former: &Attributes) -> 
     insert.push("INSERT INTO scim_email (staff, place, account, hash)", args![]);
     for (place, hash) in (0_i64..).zip(&wanted) {
         let row = if place == 0 { "VALUES (?, ?, ?, ?)" } else { ", (?, ?, ?, ?)" };
-        insert.push(row, args![record.staff, place, record.account, hash]);
+        insert.push(row, args![user, place, account, hash]);
     }
     insert.push("ON CONFLICT (staff, place) DO UPDATE SET hash = excluded.hash", args![]);
     tx.run(&insert.sql, insert.parameters).await

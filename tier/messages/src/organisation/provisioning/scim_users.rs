@@ -8,12 +8,11 @@ use crate::staff::users::User;
 use crate::{Db, Error, Result, Tx, Write};
 use store::schema::Backfill;
 
+pub use scim_emails::Attributes;
+
 /// Release 64c82415 neither indexed the addresses nor marked the names that it had made up.
 pub(crate) const BACKFILL: Backfill =
     Backfill { name: "complete provisioned users", batch: |tx, after| Box::pin(complete_stored(tx, after)) };
-
-/// The attributes of a SCIM resource.
-pub type Attributes = serde_json::Map<String, serde_json::Value>;
 
 record! {
     /// The provider's record of a user. For a user who was added manually, all of it is empty.
@@ -89,7 +88,7 @@ pub async fn exists(db: &Db, user: &str) -> Result<bool> {
 
 /// Creates a record, or replaces the one with the `former` attributes. The caller has checked that its `userName` is free.
 pub async fn save(tx: &Tx, record: &ScimUser, former: &Attributes) -> Result {
-    scim_emails::replace(tx, record, former).await?;
+    scim_emails::replace(tx, &record.account, &record.staff, &record.attributes, former).await?;
     let changed = ["user_name", "external_id", "attributes", "is_name_made_up", "changed_at"];
     Write::insert_record(record).on_conflict_update("staff", &changed).run(tx).await
 }
@@ -119,7 +118,8 @@ async fn complete_stored(tx: &Tx, after: String) -> Result<Option<String>> {
     );
     let records: Vec<ScimUser> = tx.all(&sql, args![after]).await?;
     for record in &records {
-        scim_emails::replace(tx, record, &Attributes::new()).await?;
+        scim_emails::replace(tx, &record.account, &record.staff, &record.attributes, &Attributes::new())
+            .await?;
         // A user who was taken over kept the time of its id, and got its name in both of these attributes.
         let formatted = record.attributes.get("name").and_then(|name| name.get("formatted"));
         if record.created_at == creation_time(&record.staff)
