@@ -139,7 +139,7 @@ interface Calls {
   "teams/save": { request: SaveTeam, answer: Id<string> };
   "teams/delete": { request: Id<string>, answer: Nothing };
   "statuses/save": { request: SaveStatuses, answer: Array<AgentStatus> };
-  "api-keys": { request: Nothing, answer: Array<ApiKey> };
+  "api-keys": { request: Nothing, answer: Array<ListedApiKey> };
   "api-keys/create": { request: ApiKeySettings, answer: NewApiKey };
   "api-keys/revoke": { request: Id<string>, answer: Nothing };
   "roles/save": { request: SaveRole, answer: Id<string> };
@@ -151,6 +151,7 @@ interface Calls {
   "provisioning/delete-mapping": { request: Id<string>, answer: Nothing };
   "provisioning/save-claim": { request: SaveGroupsClaim, answer: Nothing };
   "provisioning/retry": { request: Nothing, answer: Nothing };
+  "provisioning/dismiss-refusal": { request: Id<string>, answer: Nothing };
   "sign-in-rule": { request: Nothing, answer: SignInSettings };
   "sign-in-rule/save": { request: SaveSignInRule, answer: Nothing };
   "me/password": { request: ChangePassword, answer: Nothing };
@@ -161,6 +162,7 @@ interface Calls {
   "people/names": { request: PeopleFilter, answer: Array<PersonName> };
   "people/get": { request: Id<string>, answer: PersonDetails };
   "users": { request: Nothing, answer: Array<ListedUser> };
+  "people/holdings": { request: FindHoldings, answer: Holdings };
   "people/save": { request: SavePerson, answer: Id<string> };
   "people/delete": { request: Id<string>, answer: Nothing };
   "people/join": { request: PeopleAndQueues, answer: Array<LeftOut> };
@@ -223,7 +225,7 @@ interface Calls {
   "reports/schedule": { request: ScheduleDraft, answer: ReportSchedule };
   "reports/unschedule": { request: Id<string>, answer: Nothing };
   "reports/send-now": { request: SendReportNow, answer: ReportSchedule };
-  "report-keys": { request: Nothing, answer: Array<ReportingKey> };
+  "report-keys": { request: Nothing, answer: Array<ListedReportingKey> };
   "report-keys/create": { request: ReportingKeySettings, answer: NewReportingKey };
   "report-keys/change": { request: ReportingKeyChange, answer: Nothing };
   "report-keys/revoke": { request: Id<string>, answer: Nothing };
@@ -768,23 +770,6 @@ detail: string, };
  * The rule that an answer breaks.
  */
 type AnswerRejectionReason = "no_answer" | "too_long" | "no_citation" | "unknown_source" | "link" | "number" | "claim" | "negation";
-
-/**
- * A key, without its secret.
- */
-type ApiKey = { id: string, name: string,
-/**
- * The secret's last characters.
- */
-ending: string, assignment: RoleAssignment,
-/**
- * The e-mail address of the user who created it.
- */
-created_by: string, created_at: number, expires_at: number,
-/**
- * To the minute.
- */
-used_at: number | null, };
 
 /**
  * The parts of a key that its creator chooses.
@@ -3191,6 +3176,11 @@ type CountRequest = { filters: Array<CaseFilter>, };
 type CreateArticle = { settings: ArticleSettings, text: ArticleText, };
 
 /**
+ * A key that is not revoked.
+ */
+type CreatedKey = { kind: KeyKind, id: string, domain: string, };
+
+/**
  * A connection whose records desks show.
  */
 type Crm = { id: string, name: string, service: Service, };
@@ -3569,6 +3559,10 @@ daily_limit_until: number | null,
  * For administrators: whether a restore awaits them.
  */
 has_restore_notice: boolean,
+/**
+ * For administrators: the working keys whose creator has left.
+ */
+leavers_keys: Array<CreatedKey>,
 /**
  * For supervisors and administrators: a recent call to an emergency number.
  */
@@ -4026,6 +4020,16 @@ type FindGroups = {
  * A part of the name.
  */
 search: string, };
+
+type FindHoldings = {
+/**
+ * The user.
+ */
+id: string,
+/**
+ * For the names of default reports.
+ */
+language: MailLanguage, };
 
 type FindPublishedArticles = {
 /**
@@ -5110,6 +5114,63 @@ content: string, };
 type HoldCall = { conversation: ConversationId, is_held: boolean, };
 
 /**
+ * One thing that a user holds.
+ */
+type Holding = {
+/**
+ * What the address of its page needs: an id, a case's number, or a shift's week.
+ */
+id: string,
+/**
+ * Its own, that of a case's queue, or that of a review's agent; optional.
+ */
+name: string,
+/**
+ * A key's or wallboard link's last use, a link's expiry, a report's next e-mail, a shift's start, or else its creation.
+ */
+at: number | null, };
+
+/**
+ * The things of one kind in one workspace.
+ */
+type HoldingGroup = { kind: HoldingKind,
+/**
+ * Empty for links that belong to no workspace.
+ */
+domain: string,
+/**
+ * The first ones.
+ */
+listed: Array<Holding>, count: number,
+/**
+ * Whether there may be more than were counted.
+ */
+is_cut: boolean, };
+
+/**
+ * In the order in which they matter when the user leaves.
+ */
+type HoldingKind = "api_key" | "report_key" | "wallboard_link" | "password_link" | "sign_in_link" | "calendar_link" | "mailed_report" | "case" | "review" | "calibration" | "shift";
+
+type Holdings = { name: string, is_disabled: boolean,
+/**
+ * Empty without a desk.
+ */
+agent: string,
+/**
+ * None is empty.
+ */
+groups: Array<HoldingGroup>,
+/**
+ * The kinds of which the caller's rights do not show everything in every workspace.
+ */
+restricted: Array<HoldingKind>,
+/**
+ * The working keys that anybody may have created.
+ */
+keys_without_creator: number, };
+
+/**
  * How a provider delivers its webhooks.
  */
 type Hook = {
@@ -5438,6 +5499,20 @@ type Jobs = { touchpoint: string, id: string,
 before: string, };
 
 /**
+ * The user who created a key.
+ */
+type KeyCreator = { id: string, name: string,
+/**
+ * Whether the user is disabled or deleted.
+ */
+has_left: boolean, };
+
+/**
+ * The list that a key is in.
+ */
+type KeyKind = "api" | "reporting";
+
+/**
  * An article, without its texts.
  */
 type KnowledgeArticle = {
@@ -5600,6 +5675,24 @@ type ListZendeskNames = {
  */
 connection: string, list: ZendeskList, };
 
+type ListedApiKey = { id: string, name: string,
+/**
+ * The secret's last characters.
+ */
+ending: string, assignment: RoleAssignment,
+/**
+ * The e-mail address of the user who created it.
+ */
+created_by: string, created_at: number, expires_at: number,
+/**
+ * To the minute.
+ */
+used_at: number | null,
+/**
+ * Absent for a key from before creators were recorded.
+ */
+creator: KeyCreator | null, };
+
 /**
  * An article in the list.
  */
@@ -5686,6 +5779,20 @@ phone: string,
 queues: Array<string>, state: PersonState, signed_in_at: number | null, };
 
 type ListedPrompt = { users: Array<PromptUser>, id: string, name: string, language: string, text: string, source: PromptSource, clip: string, samples: number, changed_at: number, };
+
+type ListedReportingKey = { id: string, name: string,
+/**
+ * The secret's last characters.
+ */
+ending: string, access: ReportingKeyAccess,
+/**
+ * The queues that the key is limited to. An empty list means all queues.
+ */
+queues: Array<string>, made_at: number, used_at: number | null,
+/**
+ * Absent for a key from before creators were recorded.
+ */
+creator: KeyCreator | null, };
 
 type ListedRight = { id: Right, level: RightLevel, };
 
@@ -7305,7 +7412,11 @@ due: number,
 /**
  * The first page of those who did not get everything.
  */
-refused: Array<RefusedUser>, refused_total: number, };
+refused: Array<RefusedUser>, refused_total: number,
+/**
+ * The first page of those that have not been put right.
+ */
+refused_deactivations: Array<RefusedDeactivation>, };
 
 type PublishArticle = { slug: string, language: string, edit_number: number,
 /**
@@ -7692,6 +7803,27 @@ about: string,
  * The key of the message, if pages translate it, and the values in it.
  */
 code: string, values: { [key in string]: string }, };
+
+/**
+ * A user's last refusal.
+ */
+type RefusedDeactivation = {
+/**
+ * The user's.
+ */
+id: string, name: string, email: string,
+/**
+ * Whether the user is disabled all the same, and only another part of the request was refused.
+ */
+is_shut_out: boolean,
+/**
+ * As in the audit log.
+ */
+reason: string,
+/**
+ * What was wrong, in the words of SCIM's error.
+ */
+detail: string, refused_at: number, };
 
 /**
  * A user who did not get everything.
@@ -8357,19 +8489,6 @@ type ReportTime = "calendar" | "business";
  * The unit of a measure's values.
  */
 type ReportUnit = "count" | "ms" | "share" | "number";
-
-/**
- * A key, without its secret.
- */
-type ReportingKey = { id: string, name: string,
-/**
- * The secret's last characters.
- */
-ending: string, access: ReportingKeyAccess,
-/**
- * The queues that the key is limited to. An empty list means all queues.
- */
-queues: Array<string>, made_at: number, used_at: number | null, };
 
 /**
  * The data that a key may read.

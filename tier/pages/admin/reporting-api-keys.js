@@ -30,7 +30,7 @@ function showSecret({ secret }) {
   dialog(t("new_report_key"), h("div", "stack", content), "wide");
 }
 
-/** @param {Api.ReportingKey} [key] @returns {import("../lib/dialog.js").Question} */
+/** @param {Api.ListedReportingKey} [key] @returns {import("../lib/dialog.js").Question} */
 function settingsOf(key) {
   const offered = directory.queues.filter(({ id, deleted }) => !deleted || key?.queues.includes(id));
   return {
@@ -62,7 +62,7 @@ function settingsOf(key) {
   };
 }
 
-/** @param {Api.ReportingKey} key */
+/** @param {Api.ListedReportingKey} key */
 const revoke = (key) =>
   ask(t("report_key_revoke"), {
     text: t("report_key_revoke_text", { name: key.name }),
@@ -71,7 +71,7 @@ const revoke = (key) =>
     action: () => call("report-keys/revoke", { id: key.id }),
   });
 
-/** @param {Api.ReportingKey} key */
+/** @param {Api.ListedReportingKey} key */
 const access = (key) =>
   h("span", key.access === "customers" ? "tag warm" : "tag", word("report_key_access", key.access));
 

@@ -494,7 +494,7 @@ describe("people", () => {
       await draft(admin, dora, [shift(0, 6), shift(1, 6)]);
       await publish(admin);
       await dora.call("my-week/create-link");
-      await admin.call("people/reset", { id: dora.id });
+      await admin.call("people/reset", { people: [dora.id] });
       const created_at = Date.now() - 60_000;
       const cases = Array.from({ length: 13 }, (_, index) => ({
         external_id: String(index),
@@ -533,7 +533,7 @@ describe("people", () => {
       const listed = (kind) => all.groups.find((group) => group.kind === kind).listed;
       assert.deepEqual(
         [listed("case").length, listed("shift")[0].id, listed("mailed_report")[0].name],
-        [10, week, "Colas"],
+        [10, week, "Colas por intervalo"],
       );
       assert.deepEqual(all.restricted, []);
 

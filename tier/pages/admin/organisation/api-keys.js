@@ -57,7 +57,7 @@ const newKeyPage = (element, roles) =>
     },
   });
 
-/** @param {Api.ApiKey} key */
+/** @param {Api.ListedApiKey} key */
 const revoke = ({ id, name }) =>
   ask(t("report_key_revoke"), {
     text: t("report_key_revoke_text", { name }),
@@ -66,7 +66,7 @@ const revoke = ({ id, name }) =>
     action: () => call("api-keys/revoke", { id }),
   });
 
-/** @param {Api.ApiKey} key */
+/** @param {Api.ListedApiKey} key */
 function expiry({ expires_at }) {
   const left = expires_at - now();
   const day = h("div", {}, date(expires_at));
@@ -86,14 +86,14 @@ export async function apiKeysPage(element, id) {
   const [roles] = await Promise.all([call("roles"), addTexts("organisation/administration")]);
   if (id === NEW) return newKeyPage(element, roles);
 
-  /** @param {Api.ApiKey} key @returns {Child} */
+  /** @param {Api.ListedApiKey} key @returns {Child} */
   const controls = (key) =>
     button(
       t("report_key_revoke"),
       list.changing(() => revoke(key)),
     );
 
-  /** @param {Api.ApiKey} key */
+  /** @param {Api.ListedApiKey} key */
   const lastUse = ({ used_at }) => (used_at ? moment(used_at) : t("report_key_unused"));
 
   const marks = await brokenMarks("api_key");
