@@ -13,7 +13,7 @@ export async function addTexts(...names) {
 }
 
 // The server's entry.rs puts the same files into the page's first bundle.
-await (document.documentElement.dataset.texts ? addTexts("widget") : addTexts("common", "desk", "refusals"));
+await (document.documentElement.dataset.texts ? addTexts("widget") : addTexts("common", "desk", "refusals", "nouns"));
 
 export const plurals = new Intl.PluralRules(language);
 

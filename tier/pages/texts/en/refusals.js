@@ -1,7 +1,4 @@
-// The server's error messages by their codes, and the nouns in them. English needs none, because the server sends English.
+// The server's error messages by their codes. English needs none, because the server sends English.
 
 /** @type {Fields} */
 export const refusals = {};
-
-/** @type {Fields} */
-export const nouns = {};

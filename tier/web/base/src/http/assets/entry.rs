@@ -65,7 +65,7 @@ impl Entry {
 
     /// The files of `texts/LANGUAGE/` that `lib/text.js` loads at the start, without `.js`.
     pub(super) fn texts(self) -> &'static [&'static str] {
-        if self.is_widget() { &["widget"] } else { &["common", "desk", "refusals"] }
+        if self.is_widget() { &["widget"] } else { &["common", "desk", "refusals", "nouns"] }
     }
 
     /// It lies in `styles/`, so that the addresses within the joined files stay right.
