@@ -3,6 +3,8 @@
 declare namespace Api {
 
 interface Calls {
+  "audit": { request: AuditRequest, answer: AuditPage };
+  "me/session": { request: Nothing, answer: SessionEnds };
   "me/second-factor": { request: Nothing, answer: OwnSecondFactor };
   "me/second-factor/start": { request: CurrentPassword, answer: AuthenticatorSetup };
   "me/second-factor/confirm": { request: SecondFactorCode, answer: RecoveryCodes };
@@ -141,6 +143,7 @@ interface Calls {
   "statuses/save": { request: SaveStatuses, answer: Array<AgentStatus> };
   "api-keys": { request: Nothing, answer: Array<ListedApiKey> };
   "api-keys/create": { request: ApiKeySettings, answer: NewApiKey };
+  "api-keys/change": { request: ApiKeyChange, answer: Nothing };
   "api-keys/revoke": { request: Id<string>, answer: Nothing };
   "roles/save": { request: SaveRole, answer: Id<string> };
   "roles/delete": { request: Id<string>, answer: Nothing };
@@ -152,6 +155,8 @@ interface Calls {
   "provisioning/save-claim": { request: SaveGroupsClaim, answer: Nothing };
   "provisioning/retry": { request: Nothing, answer: Nothing };
   "provisioning/dismiss-refusal": { request: Id<string>, answer: Nothing };
+  "sign-in-limits": { request: Nothing, answer: SignInLimitsPage };
+  "sign-in-limits/save": { request: SignInLimits, answer: Nothing };
   "sign-in-rule": { request: Nothing, answer: SignInSettings };
   "sign-in-rule/save": { request: SaveSignInRule, answer: Nothing };
   "me/password": { request: ChangePassword, answer: Nothing };
@@ -254,7 +259,6 @@ interface Calls {
   "failures/retry": { request: Jobs, answer: Count };
   "failures/dismiss-restore": { request: Nothing, answer: Nothing };
   "failures/dismiss": { request: Jobs, answer: Count };
-  "audit": { request: AuditRequest, answer: AuditPage };
   "search/settings": { request: Nothing, answer: SearchSetting };
   "search/save": { request: SaveSearch, answer: Nothing };
   "connectors": { request: Nothing, answer: Array<Connector> };
@@ -771,6 +775,8 @@ detail: string, };
  */
 type AnswerRejectionReason = "no_answer" | "too_long" | "no_citation" | "unknown_source" | "link" | "number" | "claim" | "negation";
 
+type ApiKeyChange = { id: string, networks: Networks, };
+
 /**
  * The parts of a key that its creator chooses.
  */
@@ -786,7 +792,11 @@ assignment: RoleAssignment,
 /**
  * The days until it expires.
  */
-days: number, };
+days: number,
+/**
+ * The networks from which it may be used.
+ */
+networks: Networks, };
 
 type AppealDecision = { id: string, revision: number,
 /**
@@ -1250,13 +1260,63 @@ type Attach = { id: ContactId, kind: AddressKind, address: string,
 touchpoint: string, };
 
 /**
- * An administrative action or a sign-in.
+ * One setting of one thing.
  */
-type AuditEntry = { id: string, made_at: number, actor: string, action: string, subject: string, outcome: string, };
+type AuditChange = {
+/**
+ * The thing's kind, such as `queue`.
+ */
+kind: string,
+/**
+ * It is empty for settings that exist once.
+ */
+id: string,
+/**
+ * The thing's name at that time.
+ */
+name: string,
+/**
+ * The setting's place, such as `steps[ask].text`.
+ */
+field: string,
+/**
+ * It is `null` for a new thing.
+ */
+old: unknown,
+/**
+ * It is `null` for a deleted thing.
+ */
+new: unknown, };
+
+/**
+ * All that an action has changed.
+ */
+type AuditChanges = {
+/**
+ * The settings that differ.
+ */
+list: Array<AuditChange>,
+/**
+ * Whether there were too many, or some could not be read.
+ */
+is_incomplete: boolean, };
+
+/**
+ * An administrative action, a sign-in or a refusal.
+ */
+type AuditEntry = { id: string, made_at: number,
+/**
+ * A user's e-mail address at that time, or a key's id.
+ */
+actor: string,
+/**
+ * It is empty for the operator, and in the entries of earlier releases.
+ */
+actor_id: string, client: string, action: string, subject: string, outcome: string, changes: AuditChanges, };
 
 type AuditPage = { rows: Array<AuditEntry>, next: string | null,
 /**
- * The names of the rows' actors, and of the parts of their subjects that have one.
+ * The current names of the ids in the rows.
  */
 names: { [key in string]: string }, };
 
@@ -1269,13 +1329,29 @@ type AuditRequest = {
  */
 before: string,
 /**
- * The e-mail address of the user who acted.
+ * The id of the user or key that acted.
+ */
+actor_id: string,
+/**
+ * The e-mail address that the user had at the time.
  */
 actor: string,
 /**
  * Selects only sign-ins, or everything except sign-ins.
  */
-sign_ins: boolean | null, };
+sign_ins: boolean | null,
+/**
+ * Selects only what was refused or has failed.
+ */
+is_refused: boolean,
+/**
+ * The start of the period.
+ */
+from: number | null,
+/**
+ * The first moment after the period.
+ */
+until: number | null, };
 
 /**
  * What an authenticator app needs.
@@ -3566,7 +3642,7 @@ leavers_keys: Array<CreatedKey>,
 /**
  * For supervisors and administrators: a recent call to an emergency number.
  */
-emergency_notice: EmergencyNotice | null, has_companies: boolean,
+emergency_notice: EmergencyNotice | null, has_companies: boolean, session: SessionLimits,
 /**
  * The swaps that wait for the user's answer. Absent without a desk or a published week.
  */
@@ -5679,7 +5755,7 @@ type ListedApiKey = { id: string, name: string,
 /**
  * The secret's last characters.
  */
-ending: string, assignment: RoleAssignment,
+ending: string, assignment: RoleAssignment, networks: Networks,
 /**
  * The e-mail address of the user who created it.
  */
@@ -5788,7 +5864,7 @@ ending: string, access: ReportingKeyAccess,
 /**
  * The queues that the key is limited to. An empty list means all queues.
  */
-queues: Array<string>, made_at: number, used_at: number | null,
+queues: Array<string>, networks: Networks, made_at: number, used_at: number | null,
 /**
  * Absent for a key from before creators were recorded.
  */
@@ -6725,6 +6801,11 @@ share: number,
  * The longest wait that is in time.
  */
 within_s: number, };
+
+/**
+ * IP addresses and ranges, such as `203.0.113.0/24`. An empty list allows every address.
+ */
+type Networks = Array<string>;
 
 /**
  * A newly created key.
@@ -8503,7 +8584,11 @@ name: string, access: ReportingKeyAccess,
 /**
  * The queues that the key is limited to. An empty list means all queues.
  */
-queues: Array<string>, };
+queues: Array<string>,
+/**
+ * The networks from which it may be used. A change without them leaves them as they are.
+ */
+networks: Networks | null, };
 
 /**
  * The parts of a key that an administrator chooses.
@@ -8516,7 +8601,11 @@ name: string, access: ReportingKeyAccess,
 /**
  * The queues that the key is limited to. An empty list means all queues.
  */
-queues: Array<string>, };
+queues: Array<string>,
+/**
+ * The networks from which it may be used. A change without them leaves them as they are.
+ */
+networks: Networks | null, };
 
 type RequestArticleChanges = { slug: string, language: string, edit_number: number, comment: string, };
 
@@ -10081,7 +10170,33 @@ duration_ms: number, };
 /**
  * A signed-in browser.
  */
-type Session = { id: string, browser: string, created_at: number, };
+type Session = { id: string, browser: string,
+/**
+ * The IP address of the sign-in.
+ */
+client: string, created_at: number, };
+
+/**
+ * The times at which a session ends. A call that goes on postpones both.
+ */
+type SessionEnds = { user: string,
+/**
+ * The end if the user does nothing more. It is absent if the account does not limit idle time.
+ */
+idle_at: number | null,
+/**
+ * The end whatever the user does.
+ */
+last_at: number, };
+
+/**
+ * What a page needs in order to know when to ask for those times.
+ */
+type SessionLimits = { idle_minutes: number | null,
+/**
+ * The end of the longest duration.
+ */
+ends_at: number, };
 
 type SessionRequest = {
 /**
@@ -10410,6 +10525,29 @@ address: string, headers: { [key in string]: string }, body: string, };
  * How an account's enabled users could sign in.
  */
 type SignInCounts = { users: number, with_second_factor: number, with_single_sign_on: number, };
+
+/**
+ * An account's limits.
+ */
+type SignInLimits = {
+/**
+ * The time without activity that ends a session. Without it, none does.
+ */
+idle_minutes: number | null,
+/**
+ * The time after the sign-in at which a session ends.
+ */
+longest_hours: number, networks: Networks, };
+
+type SignInLimitsPage = { limits: SignInLimits,
+/**
+ * The IP address that the caller comes from.
+ */
+own_address: string,
+/**
+ * Whether that is the address of a proxy which the operator has not listed.
+ */
+is_behind_unlisted_proxy: boolean, };
 
 /**
  * The sign-ins that an account accepts. Single sign-on and the operator's links always work.

@@ -2,6 +2,7 @@
 
 use messages::accounts::cluster_config::{self, Kind};
 use messages::base::limits;
+use messages::base::networks::Networks;
 use messages::sql::Json;
 use messages::{Db, Error, Result, Store, Tx, Write, encryption, new_id};
 
@@ -41,6 +42,7 @@ record! {
         pub access: Access,
         /// The queues that the key is limited to. An empty list means all queues.
         pub queues: Json<Vec<String>>,
+        pub networks: Json<Networks>,
         pub made_at: i64,
         pub used_at: Option<i64>,
     }
@@ -57,12 +59,15 @@ pub struct Settings {
     pub access: Access,
     /// The queues that the key is limited to. An empty list means all queues.
     pub queues: Vec<String>,
+    /// The networks from which it may be used. A change without them leaves them as they are.
+    pub networks: Option<Networks>,
 }
 
 impl Settings {
     async fn checked(mut self, db: &Db, domain: &str) -> Result<Self> {
         self.name = limits::required("name", &self.name)?;
         limits::count("queues", self.queues.len(), QUEUES_MAX)?;
+        self.networks = self.networks.map(Networks::checked).transpose()?;
         self.queues.sort();
         self.queues.dedup();
         let known = cluster_config::list(db, domain, Kind::Queue).await?;
@@ -92,7 +97,7 @@ pub struct NewKey {
 
 /// Creates a key with a random secret. `creator` is the id of a user.
 pub async fn create(tx: &Tx, creator: &str, domain: &str, settings: Settings) -> Result<NewKey> {
-    let Settings { name, access, queues } = settings.checked(tx, domain).await?;
+    let Settings { name, access, queues, networks } = settings.checked(tx, domain).await?;
     tx.exclusively(&format!("report keys {domain}")).await?;
     let others = list(tx, domain).await?;
     limits::count("keys", others.len() + 1, KEYS_MAX)?;
@@ -108,6 +113,7 @@ pub async fn create(tx: &Tx, creator: &str, domain: &str, settings: Settings) ->
         access,
         queues = Json(queues),
         creator,
+        networks = Json(networks.unwrap_or_default()),
         made_at = tx.now()
     ];
     Write::insert("report_key", row).run(tx).await?;
@@ -116,13 +122,16 @@ pub async fn create(tx: &Tx, creator: &str, domain: &str, settings: Settings) ->
 
 /// Changes a key's settings. Its secret stays.
 pub async fn change(tx: &Tx, domain: &str, id: &str, settings: Settings) -> Result {
-    let Settings { name, access, queues } = settings.checked(tx, domain).await?;
+    let Settings { name, access, queues, networks } = settings.checked(tx, domain).await?;
     tx.exclusively(&format!("report keys {domain}")).await?;
-    check_name(&name, list(tx, domain).await?.iter().filter(|other| other.id != id))?;
-    let update =
-        Write::update("report_key", values![id, domain], values![name, access, queues = Json(queues)])
-            .only_if("revoked_at IS NULL")
-            .returning("id");
+    let all = list(tx, domain).await?;
+    check_name(&name, all.iter().filter(|other| other.id != id))?;
+    let former = all.into_iter().find(|key| key.id == id).ok_or(Error::Unknown("key"))?;
+    let changed =
+        values![name, access, queues = Json(queues), networks = networks.map_or(former.networks, Json)];
+    let update = Write::update("report_key", values![id, domain], changed)
+        .only_if("revoked_at IS NULL")
+        .returning("id");
     let is_found = update.any(tx).await?;
     is_found.then_some(()).ok_or(Error::Unknown("key"))
 }

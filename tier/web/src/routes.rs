@@ -1,7 +1,7 @@
 //! The table of routes, and the middleware that limits requests and sets default headers.
 
 use web_base::http::upload::UPLOAD_MAX;
-use web_base::http::{Port, REQUEST_MAX, Request, admit, assets, no_such_endpoint, pictures};
+use web_base::http::{Port, REQUEST_MAX, RefusalLog, Request, admit, assets, no_such_endpoint, pictures};
 use web_base::{Problem, Tier, health};
 use web_services::live::wallboard;
 use web_services::providers::{file_links, webhooks};
@@ -107,6 +107,7 @@ fn staff_routes() -> Router<Arc<Tier>> {
         .merge(web_services::reporting_api::routes())
         .merge(web_public_api::routes())
         .merge(web_services::people::scim::routes())
+        .route("/api/download/audit-log", get(web_staff::audit::list::download))
         .route("/api/download/person", get(web_staff::contacts::personal_data::download))
         .route("/api/download/{what}", get(web_staff::history::export::download))
         .route("/api/oauth/{step}", get(web_staff::touchpoints::oauth::step))
@@ -147,14 +148,16 @@ fn refusal_at(path: &str, problem: Problem) -> Response {
     web_public_api::refusal_at(path, problem)
 }
 
-/// Counts a request, limits its time, and gives its response the safe default headers.
+/// Counts a request, limits its time, records its refusal, and gives its response the safe default headers.
 async fn guard(
     State((tier, time_max)): State<(Arc<Tier>, Duration)>,
     Extension((peer, port)): Extension<(Peer, Port)>,
-    request: axum::extract::Request,
+    mut request: axum::extract::Request,
     next: Next,
 ) -> Response {
     let uri = request.uri().clone();
+    let refusals = RefusalLog::new(request.method().clone(), uri.clone());
+    request.extensions_mut().insert(refusals.clone());
     let refusal = |problem| refusal_at(uri.path(), problem);
     let late = |_| refusal(Problem::unavailable("the request took too long: try again"));
     let mut response = match admit(&tier, &peer, request.headers()) {
@@ -164,8 +167,9 @@ async fn guard(
             refusal(problem)
         }
     };
-    if let Some(problem) = response.extensions().get() {
+    if let Some(problem) = response.extensions().get::<Problem>() {
         tier.metrics.refused(problem);
+        Box::pin(refusals.note(&tier, problem)).await;
     }
     let headers = response.headers_mut();
     if port.is_secure(&tier, &peer) {

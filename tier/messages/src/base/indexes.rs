@@ -21,4 +21,5 @@ pub(super) const ALL: &[Index] = &[
     of_cases("support_case_removed", "(domain, removed_at) WHERE removal <> ''"),
     of_cases("support_case_removed_by_owner", "(owner, removal) WHERE removal <> ''"),
     of_cases("support_case_removed_by_queue", "(queue, removal) WHERE removal <> ''"),
+    Index { name: "audit_by_position", table: "audit", definition: "(account, position, id)" },
 ];

@@ -297,6 +297,7 @@ pub static SCHEMA: Schema = Schema {
                     Dialect::Postgres,
                     include_str!("../../migrations/unreleased/0045-cases.postgres.sql"),
                 ),
+                Script::Both(include_str!("../../migrations/unreleased/0045-access.sql")),
                 Script::Both(include_str!("../../migrations/unreleased/0045-call-audio.sql")),
                 Script::Both(include_str!("../../migrations/unreleased/0045-statuses.sql")),
                 Script::Both(include_str!("../../migrations/unreleased/0045-checksums.sql")),

@@ -3,6 +3,7 @@
 use super::assignments::Assignment;
 use crate::base::limits;
 use crate::base::name_comparison::fold;
+use crate::base::networks::Networks;
 use crate::sql::Json;
 use crate::staff::users::{Role, User};
 use crate::{DAY_MS, Db, Error, Result, Store, Tx, Write, encryption, new_id};
@@ -29,6 +30,7 @@ record! {
         /// The secret's last characters.
         pub ending: String,
         pub assignment: Json<Assignment>,
+        pub networks: Json<Networks>,
         /// The e-mail address of the user who created it.
         pub created_by: String,
         pub created_at: i64,
@@ -65,6 +67,8 @@ pub struct Settings {
     pub assignment: Assignment,
     /// The days until it expires.
     pub days: u16,
+    /// The networks from which it may be used.
+    pub networks: Networks,
 }
 
 /// A newly created key.
@@ -120,6 +124,7 @@ pub async fn create(tx: &Tx, creator: &User, domain: &str, settings: Settings) -
         hash = encryption::hash(&secret),
         ending = secret[secret.len() - ENDING_CHARS..].to_owned(),
         assignment = Json(settings.assignment),
+        networks = Json(settings.networks.checked()?),
         created_by = creator.email,
         creator = creator.id,
         created_at = tx.now(),
@@ -127,6 +132,11 @@ pub async fn create(tx: &Tx, creator: &User, domain: &str, settings: Settings) -
     ];
     Write::insert("api_key", row).run(tx).await?;
     Ok(NewKey { id, secret })
+}
+
+/// Replaces the networks from which a key may be used.
+pub async fn set_networks(tx: &Tx, key: &ApiKey, networks: Networks) -> Result {
+    tx.run("UPDATE api_key SET networks = $2 WHERE id = $1", args![key.id, Json(networks.checked()?)]).await
 }
 
 /// Revokes a key. Its row stays, so that the audit log keeps its name.

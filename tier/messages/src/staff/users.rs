@@ -9,7 +9,7 @@ use crate::fair_pool::{Pool, Shares};
 use crate::organisation::assignments::Assignment;
 use crate::organisation::team_changes;
 use crate::sql::{Json, Value};
-use crate::staff::oidc_subjects;
+use crate::staff::{common_passwords, oidc_subjects};
 use crate::{Db, Error, Result, Store, Tx, Write, encryption, new_id};
 use argon2::Argon2;
 use argon2::password_hash::{PasswordHasher, PasswordVerifier, phc::PasswordHash};
@@ -279,10 +279,15 @@ pub async fn hash_password(asker: &str, password: &str) -> Result<String> {
         )));
     }
     hashing(asker, password, |password| {
-        Argon2::default().hash_password(password).map(|hash| hash.to_string())
+        if common_passwords::is_common(&String::from_utf8_lossy(password)) {
+            return Err(Error::invalid(wording!(
+                "common_password",
+                "this password is too common or too easy to guess: choose several words that do not belong together"
+            )));
+        }
+        Ok(Argon2::default().hash_password(password).map_err(Error::database)?.to_string())
     })
     .await?
-    .map_err(Error::database)
 }
 
 /// Ends a user's links for choosing a password, and so the invitation.

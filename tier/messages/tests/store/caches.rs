@@ -117,10 +117,10 @@ async fn the_end_of_a_session_leaves_nearly_all_others_cached() {
     let user = change!(shop, users::save(&user)).unwrap();
     let mut ids = Vec::new();
     for _ in 0..20 {
-        ids.push(encryption::hash(change!(shop, sessions::begin(&user, "")).unwrap()));
+        ids.push(encryption::hash(change!(shop, sessions::begin(&user, "", "")).unwrap()));
     }
     let count_known = async || {
-        let known = join_all(ids.iter().map(|id| sessions::user(&shop.store, id))).await;
+        let known = join_all(ids.iter().map(|id| sessions::find(&shop.store, id))).await;
         known.into_iter().flatten().flatten().count()
     };
     assert_eq!(count_known().await, 20);
@@ -129,7 +129,7 @@ async fn the_end_of_a_session_leaves_nearly_all_others_cached() {
     tx.run_uncached("DELETE FROM session WHERE id <> $1", messages::args![ids[0]]).await.unwrap();
     tx.commit().await.unwrap();
     change!(shop, sessions::end(&user, &ids[0])).unwrap();
-    assert_eq!(sessions::user(&shop.store, &ids[0]).await, Ok(None));
+    assert_eq!(sessions::find(&shop.store, &ids[0]).await, Ok(None));
     assert!(count_known().await >= 10);
 }
 
@@ -337,10 +337,10 @@ async fn without_signals_or_refreshes_an_ended_session_leaves_within_two_seconds
     let (account, email, name) = (shop.domain.account.clone(), "ana@shop.test".into(), "Ana".into());
     let user = User { account, email, name, role: Role::Administrator, ..User::default() };
     let user = change!(shop, users::save(&user)).unwrap();
-    let session = encryption::hash(change!(shop, sessions::begin(&user, "")).unwrap());
+    let session = encryption::hash(change!(shop, sessions::begin(&user, "", "")).unwrap());
     let other = shop.open_at(&shop.location).await.unwrap();
-    assert!(sessions::user(&other, &session).await.unwrap().is_some());
+    assert!(sessions::find(&other, &session).await.unwrap().is_some());
     change!(shop, sessions::end(&user, &session)).unwrap();
     tokio::time::sleep(Duration::from_secs(2)).await;
-    assert!(sessions::user(&other, &session).await.unwrap().is_none());
+    assert!(sessions::find(&other, &session).await.unwrap().is_none());
 }

@@ -21,6 +21,8 @@ pub struct Problem {
     /// The name or id that the reason is about.
     about: String,
     retry_after_s: Option<u32>,
+    /// Whether the audit log has it as the outcome of an entry.
+    is_audited: bool,
 }
 
 /// The JSON of a problem.
@@ -49,12 +51,31 @@ impl Problem {
             wording: Box::new(wording.into()),
             about: String::new(),
             retry_after_s: None,
+            is_audited: false,
         }
     }
 
     /// Adds the value that a page puts into its own message.
     pub fn about(self, about: impl Display) -> Self {
         Self { about: about.to_string(), ..self }
+    }
+
+    pub(crate) fn with_reason(self, reason: &str) -> Self {
+        Self { reason: reason.to_owned(), ..self }
+    }
+
+    /// Marks it as being in the audit log already.
+    pub fn audited(self) -> Self {
+        Self { is_audited: true, ..self }
+    }
+
+    pub(crate) fn is_audited(&self) -> bool {
+        self.is_audited
+    }
+
+    /// The right whose lack it reports; empty for any other problem.
+    pub(crate) fn missing_right(&self) -> &str {
+        if self.sentence() == "needs_right" { &self.about } else { "" }
     }
 
     pub fn invalid(message: impl Display) -> Self {

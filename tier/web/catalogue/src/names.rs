@@ -1,16 +1,9 @@
 //! The names of things, for the audit log.
 
 use crate::Kind;
-use crate::thing::Thing;
 use crate::workspace::Workspace;
 use std::collections::{BTreeMap, BTreeSet};
 use web_base::Result;
-
-/// One thing, without its references.
-pub async fn find(workspace: Workspace<'_>, kind: Kind, id: &str) -> Result<Option<Thing>> {
-    let workspace = Workspace { companies: &[id.to_owned()], ..workspace };
-    Ok(kind.read(workspace).await?.into_iter().find(|thing| thing.id == id))
-}
 
 /// The names of those among some texts that are the ids of things.
 pub async fn names(workspace: Workspace<'_>, texts: &BTreeSet<&str>) -> Result<BTreeMap<String, String>> {

@@ -4,7 +4,23 @@ use crate::Kind;
 use crate::reference::{Reference, References};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use std::collections::BTreeSet;
+
+/// The fields of stored things that are no settings.
+const BOOKKEEPING: [&str; 13] = [
+    "revision",
+    "version",
+    "created_at",
+    "made_at",
+    "changed_at",
+    "changed_by",
+    "updated_at",
+    "used_at",
+    "due_at",
+    "ending",
+    "owner_name",
+    "is_orphan",
+    "has_changes",
+];
 
 #[derive(Debug, Clone, Deserialize, ts_rs::TS)]
 pub struct ThingId {
@@ -23,7 +39,7 @@ pub struct Thing {
     pub(crate) references: Vec<Reference>,
     /// The only user who sees it. It is empty if the kind's rights decide.
     pub(crate) owner: String,
-    /// The settings whose changes the audit log names.
+    /// The values whose changes the audit log shows.
     pub(crate) settings: Value,
 }
 
@@ -50,19 +66,22 @@ impl Thing {
         self
     }
 
-    pub(crate) fn with_settings(self, settings: &impl Serialize) -> Self {
-        Self { settings: serde_json::json!(settings), ..self }
+    /// Adds the fields of an object to its settings.
+    pub(crate) fn with_settings(mut self, settings: &impl Serialize) -> Self {
+        if let Value::Object(fields) = serde_json::json!(settings) {
+            for (name, value) in fields.into_iter().filter(|(name, _)| !BOOKKEEPING.contains(&name.as_str()))
+            {
+                self.settings[name] = value;
+            }
+        }
+        self
     }
 
-    pub fn has_settings(&self) -> bool {
+    pub(crate) fn with_setting(self, name: &str, value: impl Serialize) -> Self {
+        self.with_settings(&serde_json::json!({ name: value }))
+    }
+
+    pub(crate) fn has_settings(&self) -> bool {
         !self.settings.is_null()
-    }
-
-    /// The names of the settings in which a later version of it differs.
-    pub fn changed_settings(&self, later: &Self) -> BTreeSet<String> {
-        let (before, after) = (&self.settings, &later.settings);
-        let names =
-            [before, after].into_iter().filter_map(Value::as_object).flat_map(|settings| settings.keys());
-        names.filter(|name| before[name] != after[name]).cloned().collect()
     }
 }

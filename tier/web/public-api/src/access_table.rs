@@ -52,7 +52,7 @@ fn every_change_is_audited_and_every_post_can_be_replayed() {
         let is_audited = matches!(operation.audit, Audit::Always(..));
         // A plan changes nothing. It is a POST only because it has a body.
         let is_change = operation.method != Method::Get && operation.id != "plan_configuration";
-        assert_eq!(is_audited, is_change, "{}", operation.id);
+        assert_eq!(is_audited, is_change || operation.id == "export_configuration", "{}", operation.id);
         assert_eq!(
             operation.replay.is_some(),
             is_change && operation.method == Method::Post,

@@ -15,6 +15,7 @@ use web_base::Caller;
 use web_base::audit;
 use web_base::http::typed;
 use web_base::{Problem, Result};
+use web_catalogue::Snapshot;
 
 /// The most values that an entry of the audit log shows.
 const AUDITED_VALUES_MAX: usize = 200;
@@ -79,14 +80,31 @@ impl Call {
     }
 
     /// Performs a handler's work, with an entry in the audit log if the table asks for one.
-    pub(super) async fn audited<T>(&self, work: impl Future<Output = Result<T>>) -> Result<T> {
+    pub(super) async fn audited<T>(
+        &self,
+        work: impl Future<Output = Result<T>>,
+        id_of: fn(&T) -> String,
+    ) -> Result<T> {
         let Audit::Always(action, fields) = self.audit else { return work.await };
-        let subject = self.subject(fields).await?;
-        audit::record(self.store(), &self.caller.user, action, &subject, work).await
+        let before = Snapshot::take(&self.caller, action, &self.body, self.id()).await;
+        let subject = self.subject(fields, &before);
+        let work_and_compare = async {
+            let output = work.await?;
+            let result_id = id_of(&output).into();
+            Ok((output, before.changes(&self.caller, &result_id).await))
+        };
+        audit::record_with_changes(
+            self.store(),
+            &self.caller.audit_actor(),
+            action,
+            &subject,
+            work_and_compare,
+        )
+        .await
     }
 
     /// The workspace, the resource, the values of some fields, and the names of the other fields that are given.
-    async fn subject(&self, shown_fields: &[&str]) -> Result<String> {
+    fn subject(&self, shown_fields: &[&str], before: &Snapshot) -> String {
         let mut parts = vec![self.caller.domain.id.as_str(), self.id()];
         for (name, value) in self.body.as_object().into_iter().flatten() {
             match value {
@@ -98,12 +116,8 @@ impl Call {
         }
         let parts = parts.into_iter().filter(|part| !part.is_empty()).take(AUDITED_VALUES_MAX);
         let mut parts: Vec<String> = parts.map(|part| format!("{part:.NAME_MAX$}")).collect();
-        // The name of a deleted row cannot be looked up later.
-        if self.body.is_null() {
-            let workspace = web_catalogue::Workspace::of(&self.caller, &self.caller.domain);
-            parts.extend(web_catalogue::names(workspace, &[self.id()].into()).await?.into_values());
-        }
-        Ok(parts.join(", "))
+        parts.extend(before.name().filter(|_| self.body.is_null()).map(str::to_owned));
+        parts.join(", ")
     }
 
     /// Records that the content of a conversation is read, if the table asks for an entry.

@@ -9,8 +9,8 @@ use super::operation::Rights::{self, AllOf, AnyOf};
 use super::operation::{Identified, Operation, Outcome, Output, Replay, Run, Schemas};
 use super::resources::knowledge::{AUTHORS, articles, categories, published};
 use super::resources::{
-    case_import, cases, companies, configuration, contacts, conversation_messages, conversations, flow_files,
-    me, people, recordings, roles, teams,
+    audit_log, case_import, cases, companies, configuration, contacts, conversation_messages, conversations,
+    flow_files, me, people, recordings, roles, teams,
 };
 use messages::organisation::rights::Right::*;
 
@@ -25,7 +25,7 @@ macro_rules! run {
     ($method:ident, $handler:path) => {{
         const RUN: Run = |call| {
             Box::pin(async move {
-                let output = call.audited($handler(call, input!(call, $method))).await?;
+                let output = call.audited($handler(call, input!(call, $method)), |_| String::new()).await?;
                 Ok(Outcome { result_id: String::new(), response: output.respond() })
             })
         };
@@ -34,7 +34,7 @@ macro_rules! run {
     ($method:ident, $handler:path, $read:path) => {{
         const RUN: Run = |call| {
             Box::pin(async move {
-                let output = call.audited($handler(call, input!(call, $method))).await?;
+                let output = call.audited($handler(call, input!(call, $method)), Identified::id).await?;
                 Ok(Outcome { result_id: output.id(), response: output.respond() })
             })
         };
@@ -91,6 +91,10 @@ pub(super) static OPERATIONS: &[Operation] = operations! {
     "Keys" {
         get_me: Get "/me" 200, "Get the key's own workspace, role and rights",
             ANY_KEY, Never => me::get;
+    }
+    "Audit" {
+        list_audit_log: Get "/audit-log" 200, "Follow the account's audit log from a cursor",
+            AllOf(&[ViewAuditLog]), Never => audit_log::list;
     }
     "People" {
         list_people: Get "/people" 200, "List people",
@@ -230,7 +234,7 @@ pub(super) static OPERATIONS: &[Operation] = operations! {
     }
     "Files" {
         export_configuration: Get "/configuration" 200, "Get the workspace's whole configuration",
-            AnyOf(files::RIGHTS), Never => files::export;
+            AnyOf(files::RIGHTS), Always("configuration/export", &[]) => files::export;
         plan_configuration: Post "/configuration/plan" 200, "Check a configuration, and list what it would change",
             AnyOf(files::RIGHTS), Never => files::plan;
         replay_configuration: Post "/configuration/replays" 202, "Start to replay last week with a configuration's changes",

@@ -104,10 +104,11 @@ impl<Position: Serialize + DeserializeOwned> Paging<Position> {
     }
 
     pub(super) fn page<T>(&self, data: impl IntoIterator<Item = T>, next: Option<Position>) -> Page<T> {
-        let encode = |position: Position| {
-            BASE64_URL_SAFE_NO_PAD.encode(serde_json::json!([self.operation, position]).to_string())
-        };
-        Page { data: data.into_iter().collect(), next_cursor: next.map(encode) }
+        Page { data: data.into_iter().collect(), next_cursor: next.map(|position| self.cursor(position)) }
+    }
+
+    pub(super) fn cursor(&self, position: Position) -> String {
+        BASE64_URL_SAFE_NO_PAD.encode(serde_json::json!([self.operation, position]).to_string())
     }
 }
 

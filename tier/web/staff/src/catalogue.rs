@@ -23,7 +23,6 @@ pub(crate) const FEATURE: Feature = Feature {
     },
     not_audited: &["references/used-by", "references/broken-in", "references/broken"],
     audit_subjects: &[],
-    things: &[],
     with_large_body: &[],
 };
 

@@ -2,6 +2,7 @@
 
 use crate::feature::Feature;
 use axum::response::Response;
+use messages::accounts::audit::changes::Target;
 use messages::lists::conversation_lists;
 use messages::organisation::rights::Right::{self, *};
 use messages::wording;
@@ -18,7 +19,6 @@ pub(crate) const FEATURE: Feature = Feature {
     endpoints: &[],
     not_audited: &["Supervisor/ExplainWait"],
     audit_subjects: &[("Admin/SetSchedule", "/name")],
-    things: &[],
     with_large_body: &[],
 };
 
@@ -82,8 +82,10 @@ pub(super) async fn forward(caller: &Caller, name: &str, mut input: Input) -> Re
             caller.check_within(right, id).await?;
         }
     }
-    if !caller.original.is_empty() {
-        caller.require_original(&stored_settings(caller, &cluster, method, &input).await?)?;
+    let mut former = Value::Null;
+    if !caller.original.is_empty() || method == "ChangeDomain" {
+        former = stored_settings(caller, &cluster, method, &input).await?;
+        caller.require_original(&former)?;
     }
     if method == "DeleteTouchpoint" {
         check_unused(caller, input.0["id"].as_str().unwrap_or_default()).await?;
@@ -91,7 +93,15 @@ pub(super) async fn forward(caller: &Caller, name: &str, mut input: Input) -> Re
     if method == "Transfer" && input.0["target"]["inbox"].is_string() {
         check_no_call(caller, input.0["conversation"].as_str().unwrap_or_default()).await?;
     }
-    let answer = cluster.send(&caller.domain.id, &call).await?;
+    let answer = cluster.send(&caller.domain.id, &call).await.map_err(|problem| {
+        // The cluster's refusal names the agent who has the conversation.
+        let is_withheld = method == "Assign" && !problem.is_transient() && !caller.work_area().is_whole;
+        if is_withheld {
+            Problem::new(problem.code, &problem.reason, "this conversation cannot be taken")
+        } else {
+            problem
+        }
+    })?;
     if service == "Supervisor" {
         changes::wait_until_visible(caller.store()).await;
         caller.tier.state::<Publishers>().nudge(&caller.domain.id);
@@ -102,6 +112,11 @@ pub(super) async fn forward(caller: &Caller, name: &str, mut input: Input) -> Re
             .await?;
     }
     if method == "ChangeDomain" {
+        caller.note_change(
+            Target::settings("routing"),
+            &former,
+            &stored_settings(caller, &cluster, method, &input).await?,
+        );
         directory::sync_domains(&caller.tier, &caller.user.account).await?;
     }
     Ok(web_base::http::reply(&answer))

@@ -21,7 +21,6 @@ use web_base::Caller;
 use web_base::api::{Id, Nothing, answers, requests};
 use web_base::audit;
 use web_base::{Problem, Result};
-use web_catalogue::Kind;
 use web_services::connections::{Finding, Opened, Records};
 
 pub(crate) const FEATURE: Feature = Feature {
@@ -40,7 +39,6 @@ pub(crate) const FEATURE: Feature = Feature {
     },
     not_audited: &["conversations/records", "connections", "connections/log"],
     audit_subjects: &[("connections/save", "/name")],
-    things: &[("connections/", Kind::Connection, "/id")],
     with_large_body: &[],
 };
 

@@ -7,7 +7,6 @@ use web_base::api::typescript::Types;
 use web_base::auth::needs::Needs;
 use web_base::http::Input;
 use web_base::{Caller, Result};
-use web_catalogue::Kind;
 
 /// A feature's endpoints, and how their requests are treated.
 pub(crate) struct Feature {
@@ -19,9 +18,6 @@ pub(crate) struct Feature {
     pub(crate) not_audited: &'static [&'static str],
     /// The fields that the audit log shows: the start of endpoints' names, and a JSON pointer into their requests.
     pub(crate) audit_subjects: &'static [(&'static str, &'static str)],
-    /// The configured things that requests are about, so that the audit log keeps their names and says which settings
-    /// have changed: the start of endpoints' names, the kind, and a JSON pointer to the id. Settings have no id.
-    pub(crate) things: &'static [(&'static str, Kind, &'static str)],
     /// The endpoints whose requests may carry a file.
     pub(crate) with_large_body: &'static [&'static str],
 }

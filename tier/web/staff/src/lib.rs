@@ -2,6 +2,7 @@
 
 #![allow(missing_docs, reason = "only the other crates of the web tier use these items")]
 
+pub mod audit;
 pub mod auth;
 pub mod calls;
 pub mod cases;
@@ -36,11 +37,16 @@ use web_base::Caller;
 use web_base::Result;
 use web_base::api::Nothing;
 use web_base::auth::needs::Needs;
+use web_base::auth::networks::NETWORK_NOT_ALLOWED;
 use web_base::http::page::{Entry, Page};
 use web_base::http::{self, BODY_MAX, FILE_BODY_MAX, Request};
 
+/// The header of a request that is no sign of a user's activity. Pages report that separately.
+const BACKGROUND: &str = "centralita-background";
+
 const FEATURES: &[&[Feature]] = &[
     &[
+        audit::FEATURE,
         auth::FEATURE,
         cases::FEATURE,
         catalogue::FEATURE,
@@ -82,7 +88,7 @@ fn find(name: &str) -> (&'static Feature, Option<&'static Endpoint>) {
 
 /// Whether the requests of an endpoint or a method enter the audit log.
 pub fn is_audited(name: &str) -> bool {
-    settings::audit::covers(find(name).0, name)
+    audit::entry::covers(find(name).0, name)
 }
 
 #[cfg(debug_assertions)]
@@ -102,13 +108,16 @@ pub fn declare(types: &mut web_base::api::typescript::Types) {
 pub async fn handle(Path(name): Path<String>, mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let mut caller = Caller::of(&request).await?;
+    if request.header(BACKGROUND).is_empty() {
+        caller.session.note_activity(&request.tier).await;
+    }
     let (feature, own) = find(&name);
     caller.check(own.map_or_else(|| cluster_proxy::rights(&name).map(Needs::OneOf), |own| Ok(own.needs))?)?;
     request.sender = http::Client::user(&caller.user);
     let is_large = feature.with_large_body.contains(&name.as_str());
     let input = request.input(if is_large { FILE_BODY_MAX } else { BODY_MAX }).await?;
     caller.original = input.0["original"].as_object().cloned().unwrap_or_default();
-    let entry = settings::audit::Entry::of(&caller, feature, &name, &input).await?;
+    let entry = audit::entry::Entry::of(&caller, feature, &name, &input).await?;
     let act = match own {
         Some(endpoint) => (endpoint.run)(&caller, input),
         None => Box::pin(cluster_proxy::forward(&caller, &name, input)),
@@ -133,7 +142,10 @@ pub async fn upload(mut request: Request) -> Result<Response> {
 /// One page holds all screens, so that the desk stays signed on while its agent looks elsewhere.
 pub async fn page(request: Request) -> Result<Response> {
     let caller = match Caller::of(&request).await {
-        Err(problem) if problem.code == tonic::Code::Unauthenticated => {
+        Err(problem)
+            if problem.code == tonic::Code::Unauthenticated || problem.reason == NETWORK_NOT_ALLOWED =>
+        {
+            request.note_refusal(&problem).await;
             let wanted = request.head.uri.path_and_query().map_or("/", |wanted| wanted.as_str());
             return Ok(Redirect::to(&format!("/sign-in?{wanted}")).into_response());
         }

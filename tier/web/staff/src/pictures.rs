@@ -22,7 +22,6 @@ pub(crate) const FEATURE: Feature = Feature {
     },
     not_audited: &[],
     audit_subjects: &[],
-    things: &[],
     with_large_body: &["pictures/upload", "me/picture", "people/picture"],
 };
 

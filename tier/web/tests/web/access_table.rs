@@ -21,6 +21,7 @@ const ROUTES: &[(&str, Needs, bool)] = &[
     ("/api/download/transcript", OneOf(&[UseDesk, ViewConversations]), true),
     ("/api/reports/file", OneOf(&[ViewOwnReports, ViewReports]), true),
     ("/api/download/history", OneOf(&[ExportConversations]), true),
+    ("/api/download/audit-log", OneOf(&[ViewAuditLog]), true),
     ("/api/download/set-aside", OneOf(&[ManageSetAside]), true),
     ("/api/download/people", OneOf(&[ManagePeople]), true),
     ("/api/download/queues", OneOf(&[ManageRouting]), true),

@@ -3,6 +3,8 @@
 use super::entitlements::{DeskEntitlements, Entitlements, TeamReference};
 use super::results::{self, GivenDesk, GivenTeams, MappingResult};
 use super::{claims, mappings, members, scim_users};
+use crate::accounts::audit::changes::Changes;
+use crate::accounts::audit::{Actor, Entry};
 use crate::base::limits;
 use crate::organisation::assignments::{ASSIGNMENTS_MAX, Assignment};
 use crate::organisation::permissions::Organisation;
@@ -71,6 +73,8 @@ pub async fn roles_and_teams(tx: &mut Tx, account: &str, id: &str) -> Result<App
 
     if user != former {
         users::save_locked(tx, &former, &user).await?;
+        let entry = Entry::new(tx, &Actor::without_user(account, "provisioning"), "provisioning/apply", id);
+        entry.add(tx, "OK", Changes::of_user(&former, &user)).await?;
     }
     if given != former_given {
         results::set_teams(tx, &user, &given).await?;

@@ -17,6 +17,12 @@ pub async fn call_of(db: &Db, user: &str, agent: &str) -> Result<Option<Conversa
     Ok(calls::live_of(db, agent).await?.map(|call| call.conversation))
 }
 
+/// Whether a user is on a call that began by a time.
+pub async fn is_on_call_since(db: &Db, user: &User, time: i64) -> Result<bool> {
+    let Some(call) = call_of(db, &user.id, &user.agent).await? else { return Ok(false) };
+    db.any("SELECT id FROM conversation WHERE id = $1 AND started_at <= $2", args![call, time]).await
+}
+
 /// Whether a user has answered as a guest, and is still on that call.
 pub async fn is_connected(db: &Db, user: &str) -> Result<bool> {
     let sql = format!("SELECT g.id FROM {LIVE_GUESTS} WHERE g.staff = $1 AND g.answered_at IS NOT NULL");

@@ -56,6 +56,14 @@ impl Caller {
         self.work_area().has_work(&conversation.queue, &conversation.owner)
     }
 
+    /// Call it before an action of the owner, since the store's own refusal would name that person to anybody.
+    pub async fn check_knows_owner(&self, conversation: &Conversation) -> Result {
+        if self.knows_owner(conversation) || self.is(&conversation.owner) {
+            return Ok(());
+        }
+        Err(self.not_owner(conversation).await?)
+    }
+
     /// The refusal of a conversation that is not the user's.
     pub async fn not_owner(&self, conversation: &Conversation) -> Result<Problem> {
         let owner = if self.knows_owner(conversation) { conversation.owner.as_str() } else { "" };

@@ -1,22 +1,23 @@
 //! The sender of a request: a signed-in user or an API key, with its rights in one domain.
 
+use super::networks;
+use super::session::Session;
 use crate::cluster::{Actor, Cluster, domain_of};
-use crate::http::{self, Rate, Request};
+use crate::http::{self, Rate, Request, Source};
 use crate::{Problem, Result, Tier};
 use access::token;
+use messages::accounts::audit;
+use messages::accounts::audit::changes::{Changes, Target};
 use messages::accounts::domains::{self, Domain};
 use messages::organisation::api_keys::{self, ApiKey};
 use messages::organisation::area::Area;
 use messages::organisation::permissions::{Organisation, Permissions};
 use messages::organisation::rights::Right;
-use messages::staff::sessions;
 use messages::staff::users::User;
-use messages::{Store, encryption, wording};
-use serde_json::{Map, Value};
-use std::sync::Arc;
-
-/// The name of the cookie that holds a session's secret.
-pub const COOKIE: &str = "centralita";
+use messages::{Store, wording};
+use serde::Serialize;
+use serde_json::{Map, Value, json};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// The time of a key's last use is stored once a minute by each instance, so that most requests write nothing.
 const USES_NOTED: Rate = Rate(1, "noted uses of this key");
@@ -24,19 +25,23 @@ const USES_NOTED: Rate = Rate(1, "noted uses of this key");
 /// A user at work in one domain. An API key acts as a user without a desk or a session.
 pub struct Caller {
     pub tier: Arc<Tier>,
-    pub session: String,
+    pub session: Session,
+    pub source: Source,
     pub user: User,
     pub domain: Domain,
     pub permissions: Permissions,
     /// The values that the request's form started with, for [`Self::require_unchanged`].
     pub original: Map<String, Value>,
+    /// What the request has changed outside the catalogue, for its entry in the audit log.
+    changes: Mutex<Changes>,
 }
 
 impl Caller {
     /// The user of a request's session.
     pub async fn of(request: &Request) -> Result<Self> {
-        let session = encryption::hash(request.secret(COOKIE));
-        let caller = Self::load(Arc::clone(&request.tier), session, &request.query("domain")).await?;
+        let (session, user) = Session::of(request).await?;
+        let tier = Arc::clone(&request.tier);
+        let caller = Self::load(tier, session, request.source(), user, &request.query("domain")).await?;
         caller.tier.admit(&caller.user.account, &caller.user.id, caller.tier.config.limits.user_calls)?;
         Ok(caller)
     }
@@ -51,6 +56,9 @@ impl Caller {
                  Administration, API keys",
             )
         })?;
+        let (user, source) = (key.as_user(), request.source());
+        request.identify(&user);
+        networks::check_key(&key.networks, source.address)?;
         if key.expires_at <= store.now() {
             return Err(Problem::unauthenticated(
                 "this API key has expired: create a new one under Administration, API keys",
@@ -62,17 +70,20 @@ impl Caller {
         {
             tracing::warn!(key = key.id, %error, "an API key's use was not stored");
         }
-        let (user, domain) = (key.as_user(), domains::get(store, &key.domain).await?);
+        let domain = domains::get(store, &key.domain).await?;
         let permissions = Permissions::of(store, &user, &domain.id).await?;
-        Ok((Self { tier, session: String::new(), user, domain, permissions, original: Map::new() }, key))
+        let (session, original, changes) = Default::default();
+        Ok((Self { tier, session, source, user, domain, permissions, original, changes }, key))
     }
 
     /// Without a wanted domain: that of the user's agent, or the first in which the user has a role.
-    async fn load(tier: Arc<Tier>, session: String, wanted: &str) -> Result<Self> {
-        let user = sessions::user(&tier.store, &session).await?;
-        let user = user.ok_or_else(|| {
-            Problem::unauthenticated(wording!("session_ended", "your session has ended: sign in again"))
-        })?;
+    async fn load(
+        tier: Arc<Tier>,
+        session: Session,
+        source: Source,
+        user: User,
+        wanted: &str,
+    ) -> Result<Self> {
         let all = domains::cached_list(&tier.store, &user.account).await?;
         let grants = Organisation::of(&tier.store, &user.account).await?.grants(&user);
         let is_open = |id: &str| user.is_listed_in(id) || grants.has_role_in(id);
@@ -86,12 +97,46 @@ impl Caller {
             ))
         })?;
         let permissions = Permissions::with_grants(&tier.store, grants, &domain.id).await?;
-        Ok(Self { tier, session, user, domain, permissions, original: Map::new() })
+        Ok(Self {
+            tier,
+            session,
+            source,
+            user,
+            domain,
+            permissions,
+            original: Map::new(),
+            changes: Mutex::default(),
+        })
     }
 
     /// The same session with the current rights and settings.
     pub async fn reload(&self) -> Result<Self> {
-        Self::load(Arc::clone(&self.tier), self.session.clone(), &self.domain.id).await
+        let (session, user) = Session::find(&self.tier, self.session.id.clone()).await?;
+        session.check_network(self.source.address)?;
+        Self::load(Arc::clone(&self.tier), session, self.source, user, &self.domain.id).await
+    }
+
+    /// Whether the session may have run out since it was read. [`Self::reload`] finds out.
+    pub fn is_session_due(&self) -> bool {
+        self.session.end() <= self.store().now()
+    }
+
+    pub fn audit_actor(&self) -> audit::Actor {
+        audit::Actor::of(&self.user, self.source.address)
+    }
+
+    /// Adds the old and new values of something outside the catalogue to the request's entry in the audit log.
+    pub fn note_change(&self, target: Target<'_>, old: &impl Serialize, new: &impl Serialize) {
+        self.changes().compare(target, json!(old), json!(new));
+    }
+
+    /// What [`Self::note_change`] was given.
+    pub fn take_changes(&self) -> Changes {
+        std::mem::take(&mut self.changes())
+    }
+
+    fn changes(&self) -> MutexGuard<'_, Changes> {
+        self.changes.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     pub fn store(&self) -> &Store {

@@ -4,4 +4,6 @@ pub mod access;
 pub mod caller;
 mod granting;
 pub mod needs;
+pub mod networks;
 mod original;
+pub mod session;

@@ -8,6 +8,7 @@ pub mod manual;
 pub mod page;
 pub mod pictures;
 mod rate_limiter;
+mod refusal_log;
 mod request;
 mod request_body;
 pub mod socket;
@@ -21,7 +22,8 @@ pub use assets::Assets;
 pub use body_budget::{BODY_MAX, BodyBudget, Client, FILE_BODY_MAX, VALUES_MAX};
 pub use input::{Input, mistyped};
 pub use rate_limiter::{Rate, RateLimiter};
-pub use request::{Port, Request, parse_off_thread, parse_off_thread_for};
+pub use refusal_log::RefusalLog;
+pub use request::{Port, Request, Source, parse_off_thread, parse_off_thread_for};
 pub use request_body::{BufferedBody, Framing, RequestBody, too_slow};
 pub use streamed_response::{in_pieces, stream_within_budget};
 

@@ -1,16 +1,18 @@
 //! A request: its sender, its origin and its input.
 
-use super::{BufferedBody, Client, Framing, Input, RequestBody};
+use super::{BufferedBody, Client, Framing, Input, RefusalLog, RequestBody};
 use crate::{Network, Origin, Problem, Result, Tier};
 use access::budget::{Room, SMALL_BYTES_MAX};
 use access::tls::Peer;
 use axum::extract::FromRequest;
 use axum::http::request::Parts;
 use axum::http::uri::Authority;
+use messages::accounts::audit::Actor;
 use messages::fair_pool::{Pool, Shares};
+use messages::staff::users::User;
 use serde::de::DeserializeOwned;
 use std::convert::Infallible;
-use std::net::IpAddr;
+use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
 /// Large bodies that are parsed at once. Each is in memory up to four times meanwhile.
@@ -36,6 +38,15 @@ impl Port {
     pub fn is_secure(self, tier: &Tier, peer: &Peer) -> bool {
         self.url(tier).map_or(peer.encrypted, Origin::is_secure)
     }
+}
+
+/// Where a request comes from.
+#[derive(Debug, Clone, Copy)]
+pub struct Source {
+    /// The client's exact address.
+    pub address: IpAddr,
+    /// Whether that is a proxy whose `X-Forwarded-For` is ignored.
+    pub is_unlisted_proxy: bool,
 }
 
 pub struct Request {
@@ -91,6 +102,46 @@ impl Request {
     /// The client's address, for limits.
     pub fn client(&self) -> String {
         address(&self.tier, &self.peer, &self.head)
+    }
+
+    /// The client's exact address. [`Self::client`] has only the first half of one in IPv6.
+    pub fn address(&self) -> IpAddr {
+        let site = Network::caller(&self.tier.config.proxies, self.peer.address.ip(), &self.head.headers);
+        if site.is_ipv4() {
+            return site;
+        }
+        let hops: Vec<&str> =
+            self.headers("x-forwarded-for").flat_map(|line| line.split(',')).map(str::trim).collect();
+        let read = |hop: &&str| {
+            hop.parse().or_else(|_| hop.parse().map(|with_port: SocketAddr| with_port.ip())).ok()
+        };
+        let mut nearest_first =
+            std::iter::once(self.peer.address.ip()).chain(hops.iter().rev().map_while(read));
+        nearest_first.find(|address| !Network::any_has(&self.tier.config.proxies, *address)).unwrap_or(site)
+    }
+
+    pub fn source(&self) -> Source {
+        let is_unlisted_proxy = !self.is_through_proxy() && !self.header("x-forwarded-for").is_empty();
+        Source { address: self.address(), is_unlisted_proxy }
+    }
+
+    /// A user or key as the actor of this request's entries in the audit log.
+    pub fn audit_actor(&self, user: &User) -> Actor {
+        Actor::of(user, self.address())
+    }
+
+    /// Names the user or key, so that a refusal of this request enters the audit log.
+    pub fn identify(&self, user: &User) {
+        if let Some(log) = self.head.extensions.get::<RefusalLog>() {
+            log.identify(self.audit_actor(user));
+        }
+    }
+
+    /// Records a refusal that the response does not carry, such as one within a socket.
+    pub async fn note_refusal(&self, problem: &Problem) {
+        if let Some(log) = self.head.extensions.get::<RefusalLog>() {
+            log.note(&self.tier, problem).await;
+        }
     }
 
     /// Whether it comes from a proxy whose headers are trusted.

@@ -1,5 +1,6 @@
 //! Flows, bots, rules and connections.
 
+use crate::mentions::Mentions;
 use crate::thing::Thing;
 use crate::workspace::Workspace;
 use crate::{Effect, Kind, References, uses};
@@ -58,13 +59,14 @@ pub(crate) async fn bots(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
 
 pub(crate) async fn rules(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
     let mut things = Vec::new();
-    for stored in definitions::list(workspace.store(), workspace.id()).await? {
-        let Rule { name, mut trigger, condition, mut actions } = stored.content.0;
-        let mut thing = Thing::new(Kind::Rule, &stored.id, &name).using(uses::of_rule(
-            &mut trigger,
-            &condition,
-            &mut actions,
-        ));
+    for (position, stored) in (1..).zip(definitions::list(workspace.store(), workspace.id()).await?) {
+        let thing = Thing::new(Kind::Rule, &stored.id, &stored.content.name)
+            .with_settings(&stored.content)
+            .with_setting("is_enabled", stored.is_enabled)
+            .with_setting("is_manual", stored.is_manual)
+            .with_setting("position", position);
+        let Rule { name: _, mut trigger, condition, mut actions } = stored.content.0;
+        let mut thing = thing.using(uses::of_rule(&mut trigger, &condition, &mut actions));
         // An action may have the name of its queue or agent in place of the id.
         for reference in &mut thing.references {
             if matches!(reference.kind, Kind::Queue | Kind::Agent) && reference.name.is_empty() {
@@ -78,8 +80,34 @@ pub(crate) async fn rules(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
 
 pub(crate) async fn connections(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
     let all = stored_connections::list(workspace.store(), workspace.id()).await?;
-    Ok(all
-        .iter()
-        .map(|one| Thing::new(Kind::Connection, &one.id, &one.name).with_settings(&one.settings))
-        .collect())
+    let thing = |one: &stored_connections::Connection| {
+        Thing::new(Kind::Connection, &one.id, &one.name)
+            .with_settings(&one.settings)
+            .with_setting("name", &one.name)
+            .with_setting("service", one.service)
+            .with_setting("shows_records", one.shows_records)
+    };
+    Ok(all.iter().map(thing).collect())
+}
+
+/// A flow's settings are its published version. The editor saves its draft all the time, and without an entry.
+pub(crate) async fn flow_settings(workspace: Workspace<'_>, mentions: &Mentions) -> Result<Vec<Thing>> {
+    let (store, domain, mut things) = (workspace.store(), workspace.id(), Vec::new());
+    for flow in stored_flows::list(store, domain).await? {
+        let mut thing = Thing::new(Kind::Flow, &flow.id, &flow.name).with_settings(&flow);
+        if let Some(number) = flow.published.filter(|_| mentions.has(&flow.id) || mentions.has(&flow.name)) {
+            thing = thing.with_settings(&stored_flows::content(store, domain, &flow.id, number).await?);
+        }
+        things.push(thing);
+    }
+    Ok(things)
+}
+
+pub(crate) async fn bot_settings(workspace: Workspace<'_>, mentions: &Mentions) -> Result<Vec<Thing>> {
+    let (store, domain, mut things) = (workspace.store(), workspace.id(), Vec::new());
+    for (id, name) in stored_bots::names(store, domain).await?.iter().filter(|(id, _)| mentions.has(id)) {
+        things
+            .push(Thing::new(Kind::Bot, id, name).with_settings(&stored_bots::get(store, domain, id).await?));
+    }
+    Ok(things)
 }

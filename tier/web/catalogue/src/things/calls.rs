@@ -11,7 +11,10 @@ use web_base::Result;
 /// Each language of a prompt is a thing of its own, with the same name.
 pub(crate) async fn prompts(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
     let prompts = library::list(workspace.store(), workspace.id()).await?;
-    Ok(prompts.iter().map(|prompt| Thing::new(Kind::Prompt, &prompt.id, &prompt.name)).collect())
+    Ok(prompts
+        .iter()
+        .map(|prompt| Thing::new(Kind::Prompt, &prompt.id, &prompt.name).with_settings(prompt))
+        .collect())
 }
 
 /// It has the id and the name of its queue. The workspace's default has neither.

@@ -23,17 +23,26 @@ pub(crate) async fn tags(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
 
 pub(crate) async fn statuses(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
     let statuses = messages::organisation::statuses::list(workspace.store(), workspace.id()).await?;
-    Ok(statuses.iter().map(|status| Thing::new(Kind::Status, &status.reason, &status.name)).collect())
+    Ok(statuses
+        .iter()
+        .map(|status| Thing::new(Kind::Status, &status.reason, &status.name).with_settings(status))
+        .collect())
 }
 
 pub(crate) async fn templates(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
     let templates = reply_templates::list(workspace.store(), workspace.id()).await?;
-    Ok(templates.iter().map(|template| Thing::new(Kind::Template, &template.id, &template.name)).collect())
+    Ok(templates
+        .iter()
+        .map(|template| Thing::new(Kind::Template, &template.id, &template.name).with_settings(template))
+        .collect())
 }
 
 pub(crate) async fn pictures(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
     let hashes = messages::content::pictures::hashes(workspace.store(), workspace.account()).await?;
-    Ok(hashes.iter().map(|(id, hash)| Thing::new(Kind::Picture, id, &picture_name(hash))).collect())
+    Ok(hashes
+        .iter()
+        .map(|(id, hash)| Thing::new(Kind::Picture, id, &picture_name(hash)).with_setting("hash", hash))
+        .collect())
 }
 
 /// A picture is named after its content, so it has the same name in every installation.

@@ -16,7 +16,8 @@ pub fn field_with_choices(field: &Field) -> Vec<Thing> {
             &field.report_key(&value),
         )
     };
-    let own = Thing::new(Kind::Field, &field_id(field.entity, &field.name), &field.label);
+    let own =
+        Thing::new(Kind::Field, &field_id(field.entity, &field.name), &field.label).with_settings(field);
     std::iter::once(own).chain(field.listed_values().into_iter().map(choice)).collect()
 }
 

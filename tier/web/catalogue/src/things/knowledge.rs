@@ -1,9 +1,11 @@
 //! The help centre, the model servers, and articles with their categories.
 
+use crate::mentions::Mentions;
 use crate::thing::Thing;
 use crate::workspace::Workspace;
 use crate::{Effect, Kind, uses};
 use ::articles::library::{self, Article};
+use std::collections::BTreeMap;
 use web_base::Result;
 
 pub(crate) async fn help_centre(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
@@ -35,7 +37,26 @@ pub(crate) async fn articles(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
     Ok(all.into_iter().map(thing).collect())
 }
 
+/// Pages name an article by its slug, and the REST API by its number. Its texts have versions of their own.
+pub(crate) async fn article_settings(workspace: Workspace<'_>, mentions: &Mentions) -> Result<Vec<Thing>> {
+    let (store, domain) = (workspace.store(), workspace.id());
+    let all = library::articles_after(store, domain, 0, library::ARTICLES_MAX as i64).await?.into_iter();
+    let mentioned =
+        all.filter(|article| mentions.has(&article.slug) || mentions.has(&article.id.to_string()));
+    let slugs: Vec<String> = mentioned.map(|article| article.slug).collect();
+    let thing = |library::list::ListedArticle { article, languages }| {
+        let languages: BTreeMap<_, _> = languages.iter().map(|one| (&one.language, one)).collect();
+        Thing::named(Kind::Article, &article.slug)
+            .with_settings(&article.settings)
+            .with_setting("languages", languages)
+    };
+    Ok(library::list::with_slugs(store, domain, &slugs).await?.into_iter().map(thing).collect())
+}
+
 pub(crate) async fn categories(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
     let all = library::categories::list(workspace.store(), workspace.id()).await?;
-    Ok(all.iter().map(|one| Thing::new(Kind::ArticleCategory, &one.id.to_string(), &one.name)).collect())
+    Ok(all
+        .iter()
+        .map(|one| Thing::new(Kind::ArticleCategory, &one.id.to_string(), &one.name).with_settings(one))
+        .collect())
 }

@@ -11,7 +11,7 @@ use workforce::forecasts::staffing::settings::{self, Settings};
 
 pub(crate) async fn contracts(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
     let all = workforce::schedules::contracts::list(workspace.store(), workspace.id()).await?;
-    Ok(all.iter().map(|one| Thing::new(Kind::Contract, &one.id, &one.name)).collect())
+    Ok(all.iter().map(|one| Thing::new(Kind::Contract, &one.id, &one.name).with_settings(one)).collect())
 }
 
 /// Planning leaves out whatever belongs to a deleted queue.
@@ -20,8 +20,9 @@ async fn scope(workspace: Workspace<'_>) -> Result<Scope> {
 }
 
 pub(crate) async fn marked_days(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
-    let thing = |DayMark { day, mut queue, name, kind: _ }| {
-        Thing::new(Kind::MarkedDay, format!("{day} {queue}").trim_end(), &name).using(uses::of_id(
+    let thing = |DayMark { day, mut queue, name, kind }| {
+        let thing = Thing::new(Kind::MarkedDay, format!("{day} {queue}").trim_end(), &name);
+        thing.with_setting("name", &name).with_setting("kind", kind).using(uses::of_id(
             Kind::Queue,
             Effect::Deleted,
             &mut queue,

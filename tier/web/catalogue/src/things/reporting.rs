@@ -43,7 +43,9 @@ pub(crate) async fn saved_reports(workspace: Workspace<'_>) -> Result<Vec<Thing>
             }
         }
         let owner = if draft.is_shared { String::new() } else { owner };
-        Thing { owner, ..Thing::new(Kind::SavedReport, &draft.id, &draft.name) }.using(found)
+        Thing { owner, ..Thing::new(Kind::SavedReport, &draft.id, &draft.name) }
+            .with_settings(&draft)
+            .using(found)
     };
     Ok(saved::all(workspace.store(), workspace.id()).await?.into_iter().map(thing).collect())
 }
@@ -60,6 +62,7 @@ pub(crate) async fn schedules(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
             owner,
             ..Thing::new(Kind::ReportSchedule, &schedule.id, name.unwrap_or(&schedule.report))
         };
+        let thing = thing.with_setting("report", &schedule.report).with_settings(&schedule.plan);
         let mut found = uses::of_ids(Kind::SavedReport, Effect::Deleted, name.map(|_| &mut schedule.report));
         add_filters(&mut found, &schedule.plan.filters);
         found.ids(Kind::Person, Effect::Broken, &mut schedule.plan.0.users);
@@ -74,7 +77,7 @@ pub(crate) async fn schedules(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
 
 pub(crate) async fn keys(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
     let thing = |mut key: api_keys::Key| {
-        Thing::new(Kind::ReportKey, &key.id, &key.name).using(uses::of_ids(
+        Thing::new(Kind::ReportKey, &key.id, &key.name).with_settings(&key).using(uses::of_ids(
             Kind::Queue,
             Effect::Broken,
             &mut key.queues.0,
@@ -87,10 +90,12 @@ pub(crate) async fn wallboard_links(workspace: Workspace<'_>) -> Result<Vec<Thin
     let sees_all = workspace.caller.has(Right::ManageKeys);
     let thing = |mut link: Link| {
         let owner = if sees_all { String::new() } else { link.creator.clone() };
+        let thing = Thing { owner, ..Thing::new(Kind::WallboardLink, &link.id, &link.name) };
+        let thing = thing.with_setting("name", &link.name).with_settings(&link.view);
         let mut found = uses::of_id(Kind::Person, Effect::Deleted, &mut link.creator);
         found.ids(Kind::Queue, Effect::Broken, &mut link.view.0.queues);
         found.ids(Kind::Team, Effect::Broken, &mut link.view.0.teams);
-        Thing { owner, ..Thing::new(Kind::WallboardLink, &link.id, &link.name) }.using(found)
+        thing.using(found)
     };
     let links = stored_links::list(workspace.store(), workspace.account(), workspace.id()).await?;
     Ok(links.into_iter().map(thing).collect())
@@ -98,5 +103,5 @@ pub(crate) async fn wallboard_links(workspace: Workspace<'_>) -> Result<Vec<Thin
 
 pub(crate) async fn scorecards(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
     let all = messages::quality::scorecards::list(workspace.store(), workspace.id()).await?;
-    Ok(all.iter().map(|one| Thing::new(Kind::Scorecard, &one.id, &one.name)).collect())
+    Ok(all.iter().map(|one| Thing::new(Kind::Scorecard, &one.id, &one.name).with_settings(one)).collect())
 }

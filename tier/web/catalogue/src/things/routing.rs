@@ -4,10 +4,10 @@ use crate::thing::Thing;
 use crate::workspace::Workspace;
 use crate::{Kind, uses};
 use messages::accounts::cluster_config::{self, Resource};
-use messages::touchpoints::touchpoint_configs;
+use messages::touchpoints::touchpoint_configs::{self, Settings};
 use std::collections::{BTreeMap, BTreeSet};
 use web_base::Result;
-use web_base::cluster::directory;
+use web_base::cluster::{directory, json, schedules};
 
 /// The store's copies, with the deleted ones.
 pub(super) async fn resources(
@@ -53,17 +53,10 @@ pub(crate) async fn hours(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
 }
 
 pub(crate) async fn touchpoints(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
-    let configs = touchpoint_configs::list(workspace.store(), workspace.id()).await?;
-    let mut settings: BTreeMap<_, _> =
-        configs.into_iter().map(|one| (one.touchpoint, one.settings.0)).collect();
     if !workspace.needs_references {
-        let things = resources(workspace, Kind::Touchpoint, cluster_config::Kind::Touchpoint).await?;
-        let with_settings = |thing: Thing| {
-            let own = settings.get(&thing.id);
-            thing.with_settings(&own)
-        };
-        return Ok(things.into_iter().map(with_settings).collect());
+        return resources(workspace, Kind::Touchpoint, cluster_config::Kind::Touchpoint).await;
     }
+    let mut settings = connector_settings(workspace).await?;
     let mut things = Vec::new();
     for mut touchpoint in directory::touchpoints(&workspace.caller.admin_cluster(), workspace.id()).await? {
         let mut routing = touchpoint.settings.unwrap_or_default();
@@ -72,4 +65,52 @@ pub(crate) async fn touchpoints(workspace: Workspace<'_>) -> Result<Vec<Thing>> 
         things.push(thing.using(uses::of_touchpoint(&mut routing, touchpoint.criteria.as_mut(), own)));
     }
     Ok(things)
+}
+
+async fn connector_settings(workspace: Workspace<'_>) -> Result<BTreeMap<String, Settings>> {
+    let configs = touchpoint_configs::list(workspace.store(), workspace.id()).await?;
+    Ok(configs.into_iter().map(|one| (one.touchpoint, one.settings.0)).collect())
+}
+
+pub(crate) async fn touchpoint_settings(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
+    let own = connector_settings(workspace).await?;
+    let thing = |touchpoint: proto::v1::Touchpoint| {
+        let routing = touchpoint.settings.unwrap_or_default();
+        Thing::new(Kind::Touchpoint, &touchpoint.id, &routing.address)
+            .with_settings(&own.get(&touchpoint.id))
+            .with_setting("routing", json::of("TouchpointSettings", &routing))
+            .with_setting("criteria", touchpoint.criteria.map(|criteria| json::of("Criteria", &criteria)))
+    };
+    Ok(directory::touchpoints(&workspace.caller.admin_cluster(), workspace.id())
+        .await?
+        .into_iter()
+        .map(thing)
+        .collect())
+}
+
+pub(crate) async fn queue_settings(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
+    let targets = cluster_config::channel_targets_by_queue(workspace.store(), workspace.id()).await?;
+    let thing = |queue: proto::v1::Queue| {
+        let (state, settings) = (json::of("Queue", &queue), queue.settings.unwrap_or_default());
+        Thing::new(Kind::Queue, &queue.id, &settings.name)
+            .with_settings(&state["settings"])
+            .with_setting("policy", &state["policy"]["policy"])
+            .with_setting("hours", &state["hours"]["hours"])
+            .with_setting("paused", queue.paused)
+            .with_setting("channel_targets", targets.get(&queue.id))
+    };
+    let queues = directory::queues_with_settings(&workspace.caller.admin_cluster(), workspace.id()).await?;
+    Ok(queues.into_iter().map(thing).collect())
+}
+
+pub(crate) async fn hours_settings(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
+    let thing = |known: proto::v1::KnownSchedule| {
+        Thing::named(Kind::Hours, &known.name)
+            .with_settings(&json::of("Schedule", &known.schedule.unwrap_or_default()))
+    };
+    Ok(schedules::known(&workspace.caller.admin_cluster(), workspace.id())
+        .await?
+        .into_iter()
+        .map(thing)
+        .collect())
 }

@@ -1,6 +1,7 @@
 //! `store`: backups of the message store, its master key, failed jobs, and links that let an administrator in.
 
 mod failures;
+mod networks;
 
 use super::message_store::{self, open};
 use super::{serve, trial};
@@ -74,6 +75,14 @@ enum Command {
         #[arg(long, value_name = "ID")]
         domain: Option<String>,
     },
+    /// Let an account's staff in from a further network, when their allowed networks have locked them out.
+    AllowNetwork {
+        /// An IP address or a network, as 203.0.113.7 or 203.0.113.0/24.
+        network: String,
+        /// The e-mail address of any user of the account.
+        #[arg(long, value_name = "ADDRESS")]
+        user: String,
+    },
     /// Print a one-time sign-in link for a user; without a user, a link that sets up an account.
     Link {
         /// The user's e-mail address.
@@ -134,6 +143,9 @@ pub async fn run(
         Command::Move { to } => return relocate(&own, &to).await,
         Command::Distribute => return distribute(&own).await,
         Command::Link { user, account, .. } => return link(&settings, user, account).await,
+        Command::AllowNetwork { network, user } => {
+            return networks::allow(&open(&settings).await?, network, &user).await;
+        }
         Command::Offload => {
             let store = open(&settings).await?.with_bucket(settings.tier.bucket()?);
             println!("Files moved to the bucket: {}.", blobs::offload(&store).await?);
@@ -252,15 +264,16 @@ async fn key(settings: &Settings, command: KeyCommand) -> Result<(), Failure> {
     Ok(())
 }
 
+async fn user_with(store: &messages::Store, email: &str) -> Result<users::User, Failure> {
+    users::find(store, email)
+        .await?
+        .ok_or_else(|| Failure::new(Kind::Config, format!("no user has the address {email}")))
+}
+
 async fn link(settings: &Settings, email: Option<String>, account: Option<String>) -> Result<(), Failure> {
     let (tier, store) = (&settings.tier, open(settings).await?);
     let subject = match email {
-        Some(email) => {
-            users::find(&store, &email)
-                .await?
-                .ok_or_else(|| Failure::new(Kind::Config, format!("no user has the address {email}")))?
-                .id
-        }
+        Some(email) => user_with(&store, &email).await?.id,
         None => account.unwrap_or_default(),
     };
     let secure = settings.security.tls() == access::Mode::Required || tier.web_tls_cert.is_some();

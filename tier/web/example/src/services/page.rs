@@ -1,12 +1,10 @@
 //! The page of a simulated service: a ticket, a customer or a channel.
 
 use axum::response::{IntoResponse, Redirect, Response};
-use messages::encryption;
-use messages::staff::sessions;
 use serde_json::json;
 use web_base::Result;
 use web_base::api::answers;
-use web_base::auth::caller::COOKIE;
+use web_base::auth::session::Session;
 use web_base::http::Request;
 use web_base::http::page::{Entry, Page};
 
@@ -39,8 +37,7 @@ pub(super) async fn render(
     service: SimulatedService,
     sheet: Option<SimulatedSheet>,
 ) -> Result<Response> {
-    let user = sessions::user(&request.tier.store, &encryption::hash(request.secret(COOKIE))).await?;
-    if user.is_none_or(|user| user.account != crate::company::ACCOUNT) {
+    if !Session::of(request).await.is_ok_and(|(_, user)| user.account == crate::company::ACCOUNT) {
         return Ok(Redirect::to("/sign-in").into_response());
     }
     let data = json!({ "service": service, "sheet": sheet });

@@ -10,8 +10,9 @@ use super::run::{Pass, Run};
 use super::secrets::{self, References, Variables};
 use futures::FutureExt;
 use futures::future::BoxFuture;
+use messages::accounts::audit::changes::{Changes, Target};
 use outside::form::Credentials;
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use tonic::Code;
 use web_base::Caller;
@@ -204,6 +205,11 @@ impl<T: Item> Wanted<T> {
             item = item.without_forward_references(former.map(|former| &former.item));
         }
         let changed_fields = changed_fields(&item, former);
+        let mut changes = audited_changes(&self.name, former, Some(&item));
+        let stored_secrets = former.map(|former| former.credentials.clone()).unwrap_or_default();
+        for secret in changed_secrets(&stored_secrets, &self.credentials) {
+            changes.add_secret(audited_target(&self.name, former), &secret.field);
+        }
         let (caller, changed_fields) = (run.caller, &changed_fields[..]);
         let credentials = self.credentials.clone();
         let save = move |request_id| {
@@ -211,9 +217,20 @@ impl<T: Item> Wanted<T> {
             let saving = Saving { caller, former, changed_fields, credentials, content, request_id };
             async move { with_ids(caller, item, names).await?.save(saving).await }.boxed()
         };
-        let settings = if T::KEY_FIELDS.is_empty() { changed_fields } else { &[] };
-        run.change("configuration/save", T::SECTION, &self.name, names, settings, save).await
+        run.change("configuration/save", T::SECTION, &self.name, names, changes, save).await
     }
+}
+
+fn audited_target<'a, T: Item>(name: &'a str, former: Option<&'a Stored<T>>) -> Target<'a> {
+    let kind = T::KINDS.first().map_or(T::SECTION, |kind| kind.word());
+    Target { kind, id: former.map_or("", |former| &former.id), name }
+}
+
+/// The old and new values of an item, as its files have them.
+fn audited_changes<T: Item>(name: &str, former: Option<&Stored<T>>, item: Option<&T>) -> Changes {
+    let mut changes = Changes::default();
+    changes.compare(audited_target(name, former), json!(former.map(|former| &former.item)), json!(item));
+    changes
 }
 
 fn changed_fields<T: Item>(item: &T, former: Option<&Stored<T>>) -> Vec<String> {
@@ -350,7 +367,14 @@ impl<T: Item> Comparison for Compared<T> {
                 let all = listed.chain(self.others.iter().map(|(_, other)| other));
                 let ids: Vec<String> = all.map(|stored| stored.id.clone()).collect();
                 let reorder = T::reorder(run.caller, ids).boxed();
-                run.change("configuration/save", T::SECTION, "", names, &[], |_| reorder).await?;
+                let order: Vec<&String> = self.wanted.iter().map(|wanted| &wanted.name).collect();
+                let mut changes = Changes::default();
+                changes.compare(
+                    audited_target::<T>("", None),
+                    json!({ "order": self.stored_order }),
+                    json!({ "order": order }),
+                );
+                run.change("configuration/save", T::SECTION, "", names, changes, |_| reorder).await?;
             }
             Ok(())
         })
@@ -365,7 +389,8 @@ impl<T: Item> Comparison for Compared<T> {
             let mut refusal = None;
             for (name, other) in if self.deletes_others { &self.others[..] } else { &[] } {
                 let delete = T::delete(run.caller, other.id.clone()).boxed();
-                match run.change("configuration/delete", T::SECTION, name, names, &[], |_| delete).await {
+                let changes = audited_changes(name, Some(other), None);
+                match run.change("configuration/delete", T::SECTION, name, names, changes, |_| delete).await {
                     Err(problem) if problem.is_transient() => return Err(problem),
                     outcome => refusal = outcome.err().or(refusal),
                 }

@@ -2,8 +2,8 @@
 
 use super::item::Object;
 use crate::values::outputs;
+use messages::base::json_differences::{child, is_empty, visit};
 use serde_json::Value;
-use std::collections::BTreeMap;
 
 /// The most characters of a value that a plan shows.
 const SHOWN_MAX: usize = 200;
@@ -34,10 +34,6 @@ pub(super) fn merge(mut stored: Object, given: &Object, defaults: &Object, alter
     stored
 }
 
-fn child(path: &str, field: &str) -> String {
-    if path.is_empty() { format!("{field:.80}") } else { format!("{path}.{field:.80}") }
-}
-
 /// The first given field that was lost when the item was read. It is probably misspelt.
 pub(super) fn unknown_field(path: &str, given: &Value, read: &Value) -> Option<String> {
     match (given, read) {
@@ -56,50 +52,11 @@ pub(super) fn unknown_field(path: &str, given: &Value, read: &Value) -> Option<S
     }
 }
 
-fn is_empty(value: &Value) -> bool {
-    match value {
-        Value::Null => true,
-        Value::String(text) => text.is_empty(),
-        Value::Array(items) => items.is_empty(),
-        Value::Object(fields) => fields.is_empty(),
-        Value::Bool(_) | Value::Number(_) => false,
-    }
-}
-
 /// Adds the differences between two values, each at the deepest place that both have.
 pub(super) fn gather(path: &str, before: &Value, after: &Value, found: &mut Vec<Difference>) {
-    let count = found.len();
-    match (before, after) {
-        _ if before == after => return,
-        (Value::Object(former), Value::Object(new)) => {
-            let fields = former.keys().chain(new.keys().filter(|field| !former.contains_key(*field)));
-            fields.for_each(|field| gather(&child(path, field), &before[field], &after[field], found));
-        }
-        (Value::Array(former), Value::Array(new)) => gather_in_lists(path, former, new, found),
-        _ => {}
-    }
-    if found.len() == count {
-        found.push(Difference { field: path.to_owned(), before: shown(before), after: shown(after) });
-    }
-}
-
-/// Entries with names, such as a flow's steps, are matched by those. Others are matched by their position.
-fn gather_in_lists(path: &str, before: &[Value], after: &[Value], found: &mut Vec<Difference>) {
-    if let Some((former, new)) = by_name(before).zip(by_name(after)) {
-        for name in former.keys().chain(new.keys().filter(|name| !former.contains_key(*name))) {
-            let [before, after] = [&former, &new].map(|list| list.get(name).copied().unwrap_or(&Value::Null));
-            gather(&format!("{path}[{name:.80}]"), before, after, found);
-        }
-    } else if before.len() == after.len() {
-        for (index, (before, after)) in before.iter().zip(after).enumerate() {
-            gather(&format!("{path}[{index}]"), before, after, found);
-        }
-    }
-}
-
-fn by_name(list: &[Value]) -> Option<BTreeMap<&str, &Value>> {
-    let named = list.iter().map(|entry| Some((entry["name"].as_str()?, entry)));
-    named.collect::<Option<BTreeMap<_, _>>>().filter(|named| named.len() == list.len())
+    visit(path, before, after, &mut |field, before, after| {
+        found.push(Difference { field: field.to_owned(), before: shown(before), after: shown(after) });
+    });
 }
 
 pub(super) fn shown(value: &Value) -> String {

@@ -4,6 +4,7 @@ use super::names::Names;
 use super::outcome::Finding;
 use crate::errors::unknown_reference;
 use futures::future::BoxFuture;
+use messages::accounts::audit::changes::Changes;
 use messages::accounts::configuration_lock::{self, Lock};
 use std::task::Poll;
 use std::time::Instant;
@@ -33,16 +34,23 @@ impl Run<'_> {
         section: &'static str,
         name: &str,
         names: &Names,
-        changed_settings: &[String],
+        changes: Changes,
         work: impl FnOnce(String) -> BoxFuture<'w, Result> + Send,
     ) -> Result {
-        let Caller { user, domain, .. } = self.caller;
+        let (actor, domain) = (self.caller.audit_actor(), &self.caller.domain);
         let request_id = client::request_id();
         let work = until_expiry(Instant::now() + configuration_lock::EXPIRY, work(request_id.clone()));
         self.lock.begin_change(self.caller.store(), &request_id).await?;
         let subject = format!("{}, {section}, {name:.200}", domain.id);
-        let subject = subject.trim_end_matches(", ").to_owned() + &audit::changed_settings(changed_settings);
-        let outcome = audit::record(self.caller.store(), user, action, &subject, work).await;
+        let work = async { work.await.map(|()| ((), changes)) };
+        let outcome = audit::record_with_changes(
+            self.caller.store(),
+            &actor,
+            action,
+            subject.trim_end_matches(", "),
+            work,
+        )
+        .await;
         if let Err(problem) = outcome.map_err(unknown_reference) {
             let cause =
                 Finding { section, name: name.to_owned(), message: names.replace_ids(&problem.to_string()) };

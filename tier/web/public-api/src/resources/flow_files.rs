@@ -69,6 +69,7 @@ pub(crate) async fn import(call: &Call, FlowImport { flow, publish }: FlowImport
     }
     let subject = format!("{}, {}", caller.domain.id, draft.id);
     let publish = editor::publish(caller, draft);
-    let publication = audit::record(call.store(), &caller.user, "flows/publish", &subject, publish).await?;
+    let publication =
+        audit::record(call.store(), &caller.audit_actor(), "flows/publish", &subject, publish).await?;
     Ok(ImportedFlow { is_new, published_version: publication.number, problems: publication.review.sentences })
 }

@@ -1,6 +1,7 @@
 //! The API's resources and their handlers. The types are the API's own, so that the pages' and the store's can change.
 //! The rules of access are not: each handler goes through the pages' handlers or the caller's checks.
 
+pub(super) mod audit_log;
 pub(super) mod case_import;
 pub(super) mod cases;
 pub(super) mod companies;

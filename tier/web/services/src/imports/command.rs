@@ -5,8 +5,8 @@ use super::sheet::{Cursor, SLICE_BYTES, Sheet, Slice};
 use super::{Job, Kind, Options, Row, Seen, Step};
 use access::token::Role;
 use futures::future::BoxFuture;
+use messages::accounts::audit;
 use messages::accounts::domains::{Domain, EVENTS};
-use messages::staff::users::User;
 use messages::{Store, leases};
 use std::io::SeekFrom;
 use std::path::Path;
@@ -98,9 +98,8 @@ impl<'a> Import<'a> {
                 ..Actor::service(&domain.account)
             };
             let cluster = Cluster::new(self.config, store.clock())?.acting(actor);
-            let user = User { account: domain.account.clone(), email: ACTOR.to_owned(), ..User::default() };
-            let job =
-                Job { store, cluster: &cluster, domain, user: &user, importer: &Operator, kind, options };
+            let actor = audit::Actor::operator(&domain.account);
+            let job = Job { store, cluster: &cluster, domain, actor, importer: &Operator, kind, options };
             let name = path.file_name().unwrap_or_default().to_string_lossy();
             let entry = if self.is_dry_run { None } else { Some(job.audit_entry("", &name).await?) };
             let (mut seen, mut noted) = (Seen::default(), std::collections::HashSet::new());

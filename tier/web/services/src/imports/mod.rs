@@ -28,7 +28,6 @@ use messages::accounts::audit;
 use messages::accounts::domains::Domain;
 use messages::base::limits;
 use messages::organisation::rights::Right;
-use messages::staff::users::User;
 use messages::{Store, wording};
 use serde::Deserialize;
 use web_base::cluster::Cluster;
@@ -116,7 +115,7 @@ pub struct Job<'a> {
     /// It acts as an administrator.
     pub cluster: &'a Cluster,
     pub domain: &'a Domain,
-    pub user: &'a User,
+    pub actor: audit::Actor,
     pub importer: &'a dyn Importer,
     pub kind: Kind,
     pub options: Options,
@@ -165,17 +164,17 @@ impl Job<'_> {
     pub async fn audit_entry(&self, former: &str, file: &str) -> Result<String> {
         let action = format!("import/{}", self.kind.word());
         let subject = format!("{}, {file:.*}", self.domain.id, limits::NAME_MAX);
-        if messages::staff::imports::is_under_way(self.store, self.user, &action, &subject, former).await? {
+        if messages::staff::imports::is_under_way(self.store, &self.actor, &action, &subject, former).await? {
             return Ok(former.to_owned());
         }
-        Ok(audit::begin(self.store, self.user, &action, &subject).await?)
+        Ok(audit::begin(self.store, &self.actor, &action, &subject).await?)
     }
 
     /// Stores a part, and notes the outcome in the audit log.
     pub async fn apply(&self, slice: Slice, seen: &mut Seen, entry: &str) -> Result<Part> {
         let part = self.run(slice, seen, Step::Apply).await;
         let outcome = part.as_ref().err().map_or("OK", |problem| &problem.reason);
-        if let Err(error) = audit::finish(self.store, entry, outcome, "").await {
+        if let Err(error) = audit::finish(self.store, entry, outcome, &Default::default()).await {
             tracing::warn!(entry, outcome, %error, "an entry of the audit log lacks its outcome");
         }
         part

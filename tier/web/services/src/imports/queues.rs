@@ -36,7 +36,7 @@ pub(super) async fn run(
     step: Step,
     part: &mut Part,
 ) -> Result {
-    let editor = PeopleEditor::new(job.store, job.cluster, job.domain).on_behalf_of(&job.user.email);
+    let editor = PeopleEditor::new(job.store, job.cluster, job.domain).on_behalf_of(&job.actor.email);
     let all = editor.queues_with_settings().await?;
     let names = Queues::new(all.iter().cloned().map(directory::queue).collect());
     for record in records {

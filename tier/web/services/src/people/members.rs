@@ -1,6 +1,7 @@
 //! People as a file lists them: known by their e-mail address.
 
 use super::{Desk, PeopleEditor, Skill};
+use messages::accounts::audit::{self, changes::Changes};
 use messages::customers::backfill;
 use messages::organisation::teams;
 use messages::staff::phones::{self, Phone};
@@ -161,6 +162,10 @@ impl PeopleEditor<'_> {
         }
         check(&locked, &user)?;
         let id = users::save(&mut tx, &user).await?;
+        if let Some(importer) = self.importer {
+            let changes = Changes::of_user(&locked, &User { id: id.clone(), ..user });
+            audit::Entry::new(&tx, importer, "import/person", &id).add(&tx, "OK", changes).await?;
+        }
         if wanted.phone != former.phone {
             phones::set(&mut tx, &id, &wanted.phone).await?;
         }

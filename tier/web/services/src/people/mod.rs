@@ -16,6 +16,7 @@ pub mod user_checks;
 pub use desks::{Desk, SavedDesk, Skill};
 pub use members::Member;
 
+use messages::accounts::audit;
 use messages::accounts::domains::Domain;
 use messages::{Store, wording};
 use proto::v1;
@@ -30,6 +31,8 @@ pub struct PeopleEditor<'a> {
     domain: &'a Domain,
     /// The name in the cluster's events; optional.
     actor: &'a str,
+    /// The actor of an import, whose one entry in the audit log cannot hold the changes of all its users.
+    importer: Option<&'a audit::Actor>,
     /// The agents that no user works as, read at the first need.
     vacant: Mutex<Option<Vec<v1::Agent>>>,
     /// Their names in the store's copy, also read at the first need.
@@ -38,12 +41,25 @@ pub struct PeopleEditor<'a> {
 
 impl<'a> PeopleEditor<'a> {
     pub fn new(store: &'a Store, cluster: &'a Cluster, domain: &'a Domain) -> Self {
-        Self { store, cluster, domain, actor: "", vacant: Mutex::default(), vacant_names: OnceCell::new() }
+        Self {
+            store,
+            cluster,
+            domain,
+            actor: "",
+            importer: None,
+            vacant: Mutex::default(),
+            vacant_names: OnceCell::new(),
+        }
     }
 
     /// The same in the name of a user.
     pub fn on_behalf_of(self, actor: &'a str) -> Self {
         Self { actor, ..self }
+    }
+
+    /// The same for an import. Each user that it changes gets an entry in the audit log.
+    pub fn importing_as(self, importer: &'a audit::Actor) -> Self {
+        Self { actor: &importer.email, importer: Some(importer), ..self }
     }
 }
 

@@ -36,7 +36,12 @@ pub(crate) async fn apply_due(tier: &Tier) -> Result<bool> {
 }
 
 /// Stores the groups of a single sign-on. When it returns, the user has exactly the roles and teams that they give.
-pub async fn apply_claimed(tier: &Tier, user: &User, groups: &BTreeSet<String>) -> Result {
+pub async fn apply_claimed(
+    tier: &Tier,
+    user: &User,
+    actor: &audit::Actor,
+    groups: &BTreeSet<String>,
+) -> Result {
     let store = &tier.store;
     let has_changed = claims::of_user(store, &user.id).await? != *groups;
     if !has_changed && !due::has(store, &user.id).await? {
@@ -46,7 +51,7 @@ pub async fn apply_claimed(tier: &Tier, user: &User, groups: &BTreeSet<String>) 
     claims::save(&tx, user, groups).await?;
     if has_changed {
         let names: Vec<&str> = groups.iter().map(String::as_str).take(AUDITED_GROUPS_MAX).collect();
-        audit::add(&tx, user, "provisioning/claim-groups", &names.join(", "), "OK").await?;
+        audit::add(&tx, actor, "provisioning/claim-groups", &names.join(", "), "OK").await?;
     }
     apply::roles_and_teams(&mut tx, &user.account, &user.id).await?;
     tx.commit().await?;

@@ -3,6 +3,7 @@
 use access::limit::Slot;
 use axum::response::Response;
 use messages::Store;
+use messages::accounts::audit::Actor;
 use messages::accounts::domains::{self, Domain};
 use messages::staff::users::User;
 use opentelemetry::KeyValue;
@@ -12,6 +13,7 @@ use reports::api_keys::{self, Access, Key};
 use serde::Serialize;
 use std::sync::{Arc, LazyLock};
 use web_base::audit;
+use web_base::auth::networks;
 use web_base::http::{self, Rate, Request};
 use web_base::{Problem, Result, Tier};
 
@@ -30,6 +32,7 @@ pub(super) struct Client {
     pub(super) tier: Arc<Tier>,
     pub(super) key: Key,
     pub(super) domain: Domain,
+    actor: Actor,
     _slot: Slot,
 }
 
@@ -45,14 +48,22 @@ impl Client {
             )
         })?;
         REQUESTS.add(1, &[KeyValue::new("route", route)]);
+        let domain = domains::get(&tier.store, &key.domain).await?;
+        let user = User {
+            id: key.id.clone(),
+            account: domain.account.clone(),
+            email: key.id.clone(),
+            ..User::default()
+        };
+        request.identify(&user);
+        networks::check_key(&key.networks, request.address())?;
         tier.limiter.take(Rate(REQUESTS_MAX, "requests of this key"), &key.id)?;
         let slot = tier.limiter.hold(AT_ONCE_MAX, "requests of this key at once", &key.id)?;
-        let domain = domains::get(&tier.store, &key.domain).await?;
         // A store that takes no writes can still be read.
         if let Err(error) = api_keys::note_use(&tier.store, &key).await {
             tracing::warn!(key = key.id, %error, "a reporting key's use was not stored");
         }
-        Ok(Self { tier, key, domain, _slot: slot })
+        Ok(Self { tier, key, domain, actor: request.audit_actor(&user), _slot: slot })
     }
 
     pub(super) fn store(&self) -> &Store {
@@ -80,16 +91,14 @@ impl Client {
         http::stream_within_budget(response, &self.tier.bodies, &self.sender(), None).await
     }
 
-    /// Runs an operation and records it in the audit log, with the key's ID in place of a user's address.
+    /// Runs an operation and records it in the audit log.
     pub(super) async fn audited<T>(
         &self,
         action: &str,
         subject: &str,
         operation: impl Future<Output = Result<T>>,
     ) -> Result<T> {
-        let actor =
-            User { account: self.domain.account.clone(), email: self.key.id.clone(), ..User::default() };
-        audit::record(self.store(), &actor, action, &format!("{}, {subject}", self.domain.id), operation)
+        audit::record(self.store(), &self.actor, action, &format!("{}, {subject}", self.domain.id), operation)
             .await
     }
 }

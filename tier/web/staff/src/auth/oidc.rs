@@ -12,9 +12,10 @@ use messages::staff::users::{self, User};
 use messages::{Store, encryption};
 use std::collections::BTreeSet;
 use tonic::Code;
+use web_base::auth::networks::NETWORK_NOT_ALLOWED;
 use web_base::http::{Request, no_such_endpoint};
 use web_base::oidc::{Flow, Grant, Groups, Oidc, require};
-use web_base::{Problem, Result, Tier};
+use web_base::{Problem, Result};
 use web_services::people::provisioning;
 
 const COOKIE: &str = "centralita_sso";
@@ -32,8 +33,12 @@ pub async fn step(Path(step): Path<String>, request: Request) -> Result<Response
     Ok(answer.unwrap_or_else(|problem| {
         tracing::warn!(%problem, "single sign-on failed");
         request.tier.metrics.refused(&problem);
-        let is_unknown = [NO_USER, session::DISABLED].contains(&problem.reason.as_str());
-        back(if is_unknown { "unknown" } else { "failed" }).into_response()
+        let outcome = match problem.reason.as_str() {
+            NO_USER | session::DISABLED => "unknown",
+            NETWORK_NOT_ALLOWED => "network",
+            _ => "failed",
+        };
+        back(outcome).into_response()
     }))
 }
 
@@ -58,16 +63,17 @@ async fn finish(oidc: &Oidc, request: &Request) -> Result<Response> {
 
     let grant = oidc.redeem(&flow, &request.query("code")).await?;
     let user = match users::by_subject(store, oidc.issuer(), &grant.person.sub).await? {
-        Some(user) => user,
+        Some(user) => session::check_network(request, &user, Way::Sso).await.map(|()| user)?,
         None => recognise(oidc, request, &grant).await?,
     };
-    apply_groups(oidc, &request.tier, &grant, &user).await?;
+    apply_groups(oidc, request, &grant, &user).await?;
     let session = session::start_session(request, store.begin().await?, &user, Way::Sso).await?;
     Ok((AppendHeaders([session, request.set_secret(COOKIE, "", 0)]), back("done")).into_response())
 }
 
 /// Gives the user what the groups in the account's claim are mapped to.
-async fn apply_groups(oidc: &Oidc, tier: &Tier, grant: &Grant, user: &User) -> Result {
+async fn apply_groups(oidc: &Oidc, request: &Request, grant: &Grant, user: &User) -> Result {
+    let tier = &request.tier;
     let claim = group_claims::settings(&tier.store, &user.account).await?;
     if claim.name.is_empty() || user.disabled {
         return Ok(());
@@ -91,7 +97,7 @@ async fn apply_groups(oidc: &Oidc, tier: &Tier, grant: &Grant, user: &User) -> R
             return Ok(());
         }
     };
-    provisioning::apply_claimed(tier, user, &groups).await
+    provisioning::apply_claimed(tier, user, &request.audit_actor(user), &groups).await
 }
 
 /// The user of a person who signs in for the first time. An enabled user is bound to that person from now on.
@@ -99,6 +105,7 @@ async fn recognise(oidc: &Oidc, request: &Request, grant: &Grant) -> Result<User
     let store = &request.tier.store;
     let email = oidc.email(grant).await?;
     let user = user_with(store, &email.address).await?;
+    session::check_network(request, &user, Way::Sso).await?;
     let refusal = if !email.is_verified {
         let message = "the provider has not verified the user's e-mail address: verify it there, or see \
                        oidc_trust_email if the provider sends no email_verified";

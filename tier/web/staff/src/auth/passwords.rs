@@ -2,7 +2,7 @@
 
 use super::second_factor::Need;
 use super::session::{self, SetCookie, Way};
-use messages::accounts::audit;
+use messages::accounts::audit::{self, Actor};
 use messages::staff::people::password_links::{self, LinkPurpose};
 use messages::staff::people::{self, Language};
 use messages::staff::{sessions, users};
@@ -41,8 +41,9 @@ answers! {
 
 /// Responds before it looks at the address, so neither the response nor its timing shows who has a user.
 pub(crate) fn forgot(request: &Request, Forgotten { email }: Forgotten) -> Result<Nothing> {
-    let (tier, client, language) = (Arc::clone(&request.tier), request.client(), session::language(request));
-    tier.limiter.take(FORGOTTEN_PER_CLIENT, &client)?;
+    let (tier, client, language) =
+        (Arc::clone(&request.tier), request.address().to_string(), session::language(request));
+    tier.limiter.take(FORGOTTEN_PER_CLIENT, &request.client())?;
     request.tier.spawn(async move {
         if let Err(problem) = mail_reset(&tier, &email, &client, language).await {
             tracing::warn!(%problem, "the link for a forgotten password was not sent");
@@ -61,7 +62,7 @@ async fn mail_reset(tier: &Tier, email: &str, client: &str, usual: Language) -> 
     let language = people::profile(&tier.store, &user.id).await?.language().unwrap_or(usual);
     let tx = tier.store.begin().await?;
     let Some(secret) = password_links::request(&tx, &user.id).await? else { return Ok(()) };
-    audit::add(&tx, &user, "sign-in/forgot", client, "OK").await?;
+    audit::add(&tx, &Actor::of(&user, client), "sign-in/forgot", client, "OK").await?;
     tx.commit().await?;
     let link = mails::address(&tier.url, &secret, language);
     Mail { to: &user, purpose: LinkPurpose::Reset, language, company: "", link: &link }.send(mailer).await
@@ -85,12 +86,13 @@ pub(crate) async fn choose(request: &Request, given: NewPassword) -> Result<SetC
         return Err(need.refusal());
     }
     let is_invited = people::profile(store, &user.id).await?.signed_in_at.is_none();
+    let way = if is_invited { Way::Invitation } else { Way::Reset };
+    session::check_network(request, &user, way).await?;
     let hash = users::hash_password(&request.client(), &given.password).await?;
     let mut tx = store.begin().await?;
     password_links::spend(&tx, &given.link).await?;
     users::set_password(&tx, &user.id, &hash).await?;
     sessions::end_others(&mut tx, &user.id, "").await?;
-    let way = if is_invited { Way::Invitation } else { Way::Reset };
     match need {
         Some(need) => Err(session::refuse(request, tx, &user, way, need.refusal()).await),
         None => session::start_session(request, tx, &user, way).await,

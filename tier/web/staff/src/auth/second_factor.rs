@@ -125,10 +125,10 @@ pub(super) async fn sign_in(
         Some(need) => {
             let tx = begin_guess(store, user).await?;
             let is_right = if need == Need::Setup {
-                answer.recovery_codes = confirm_app(&tx, user, code).await?;
+                answer.recovery_codes = confirm_app(&tx, user, &request.audit_actor(user), code).await?;
                 !answer.recovery_codes.is_empty()
             } else {
-                use_code(&tx, user, code).await?
+                use_code(&tx, user, &request.audit_actor(user), code).await?
             };
             if !is_right {
                 let wrong = Problem::new(Code::Unauthenticated, "WRONG_CODE", WRONG_CODE);
@@ -141,20 +141,20 @@ pub(super) async fn sign_in(
 }
 
 /// The recovery codes; none if the code is wrong.
-async fn confirm_app(tx: &Tx, user: &User, code: &str) -> Result<Vec<String>> {
+async fn confirm_app(tx: &Tx, user: &User, actor: &audit::Actor, code: &str) -> Result<Vec<String>> {
     let recovery_codes = second_factor::confirm(tx, &user.id, code).await?;
     login_attempts::count(tx, &guesses_of(user), recovery_codes.is_some()).await?;
     if recovery_codes.is_some() {
-        audit::add(tx, user, "sign-in/second-factor", "", "OK").await?;
+        audit::add(tx, actor, "sign-in/second-factor", "", "OK").await?;
     }
     Ok(recovery_codes.unwrap_or_default())
 }
 
-async fn use_code(tx: &Tx, user: &User, code: &str) -> Result<bool> {
+async fn use_code(tx: &Tx, user: &User, actor: &audit::Actor, code: &str) -> Result<bool> {
     let accepted = second_factor::use_code(tx, &user.id, code).await?;
     login_attempts::count(tx, &guesses_of(user), accepted.is_some()).await?;
     if accepted == Some(Accepted::RecoveryCode) {
-        audit::add(tx, user, "sign-in/recovery-code", "", "OK").await?;
+        audit::add(tx, actor, "sign-in/recovery-code", "", "OK").await?;
     }
     Ok(accepted.is_some())
 }
@@ -217,11 +217,11 @@ async fn refuse(tx: Tx) -> Problem {
 /// Ends the user's other sessions, which began without a code.
 pub(crate) async fn confirm(caller: &Caller, request: SecondFactorCode) -> Result<RecoveryCodes> {
     let mut tx = begin_guess(caller.store(), &caller.user).await?;
-    let recovery_codes = confirm_app(&tx, &caller.user, &request.code).await?;
+    let recovery_codes = confirm_app(&tx, &caller.user, &caller.audit_actor(), &request.code).await?;
     if recovery_codes.is_empty() {
         return Err(refuse(tx).await);
     }
-    sessions::end_others(&mut tx, &caller.user.id, &caller.session).await?;
+    sessions::end_others(&mut tx, &caller.user.id, &caller.session.id).await?;
     tx.commit().await?;
     Ok(RecoveryCodes { recovery_codes })
 }
@@ -229,7 +229,9 @@ pub(crate) async fn confirm(caller: &Caller, request: SecondFactorCode) -> Resul
 /// Starts a change that a code of the present second factor allows.
 async fn begin_with_code(caller: &Caller, code: &str) -> Result<Tx> {
     let tx = begin_guess(caller.store(), &caller.user).await?;
-    if second_factor::state(&tx, &caller.user.id).await?.is_on && use_code(&tx, &caller.user, code).await? {
+    if second_factor::state(&tx, &caller.user.id).await?.is_on
+        && use_code(&tx, &caller.user, &caller.audit_actor(), code).await?
+    {
         return Ok(tx);
     }
     Err(refuse(tx).await)

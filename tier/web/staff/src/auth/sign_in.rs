@@ -1,20 +1,22 @@
 //! The endpoints that start a session: by password, by link, or by setting up an account.
 
-use super::session::{PER_CLIENT, PER_USER, SetCookie, Way, refuse, start_session};
+use super::session::{PER_CLIENT, PER_USER, SetCookie, Way, check_network, refuse, start_session};
 use super::{passwords, second_factor};
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
-use messages::accounts::domains;
+use messages::accounts::audit::changes::Changes;
+use messages::accounts::{audit, domains};
 use messages::base::limits;
 use messages::customers::address::{Address, Kind};
 use messages::lists::word_index;
 use messages::staff::sessions::Purpose;
 use messages::staff::users::{self, Role, User};
-use messages::staff::{login_attempts, sessions};
+use messages::staff::{login_attempts, sessions, sign_in_limits};
 use messages::{encryption, wording};
 use serde_json::{Value, json};
 use tonic::Code;
 use web_base::api::{Nothing, requests};
+use web_base::auth::networks;
 use web_base::cluster::accounts::open_account;
 use web_base::http::page::{Entry, Page};
 use web_base::http::{self, BODY_MAX, Rate, Request};
@@ -52,7 +54,8 @@ requests! {
 pub async fn page(request: Request) -> Response {
     let config = &request.tier.config;
     let home = config.extension.home;
-    let data = json!({ "home": home, "sso": config.oidc.is_some(), "mails": config.smtp.is_some() });
+    let (sso, mails) = (config.oidc.is_some(), config.smtp.is_some());
+    let data = json!({ "home": home, "sso": sso, "mails": mails, "address": request.address() });
     Page { entry: Entry::SignIn, data, ancestors: "" }.render(&request)
 }
 
@@ -92,7 +95,7 @@ pub async fn handle(Path(way): Path<String>, mut request: Request) -> Result<Res
     Ok(([cookie], http::reply(&Nothing {})).into_response())
 }
 
-/// The user whose password this is.
+/// The user whose password this is. Outside the account's networks, a right password is answered like a wrong one.
 async fn check_password(request: &Request, given: &Credentials) -> Result<User> {
     let Tier { store, limiter, .. } = &*request.tier;
     let email = messages::customers::backfill::stored_email(store, &given.email).await?;
@@ -110,9 +113,13 @@ async fn check_password(request: &Request, given: &Credentials) -> Result<User> 
     if let Some(id) = verified.as_ref().filter(|_| !failures.exist)
         && let Some(user) = users::find_enabled(store, id).await?
     {
+        check_network(request, &user, Way::Password).await?;
         return Ok(user);
     }
     let user = users::find(store, &email).await?;
+    if let Some(user) = &user {
+        check_network(request, user, Way::Password).await?;
+    }
 
     // One commit for every failure, so that its time does not show which addresses have a user.
     let tx = store.begin().await?;
@@ -133,6 +140,7 @@ async fn check_password(request: &Request, given: &Credentials) -> Result<User> 
 }
 
 async fn by_link(request: &Request, user: &User, secret: &str) -> Result<SetCookie> {
+    check_network(request, user, Way::Link).await?;
     let tx = request.tier.store.begin().await?;
     match sessions::use_link(&tx, secret).await {
         Ok(()) => start_session(request, tx, user, Way::Link).await,
@@ -185,17 +193,17 @@ async fn set_up(request: &Request, given: Setup) -> Result<User> {
     let account = open_account(tier, wanted, &company, &email).await?;
 
     let user = User { account, name, email, role: Role::Administrator, ..User::default() };
-    let save = async {
-        let mut tx = tier.store.begin().await?;
-        sessions::use_link(&tx, &given.link).await?;
-        domains::add_account(&tx, &user.account, &company).await?;
-        if given.searches_messages {
-            word_index::enable(&mut tx, &user.account, true).await?;
-        }
-        let id = users::save(&mut tx, &user).await?;
-        users::set_password(&tx, &id, &hash).await?;
-        tx.commit().await?;
-        Ok(User { id, ..user.clone() })
-    };
-    web_base::audit::record(&tier.store, &user, "setup", &user.account, save).await
+    let mut tx = tier.store.begin().await?;
+    sessions::use_link(&tx, &given.link).await?;
+    domains::add_account(&tx, &user.account, &company).await?;
+    networks::check_staff(&sign_in_limits::get(&tx, &user.account).await?.networks, request.address())?;
+    if given.searches_messages {
+        word_index::enable(&mut tx, &user.account, true).await?;
+    }
+    let user = User { id: users::save(&mut tx, &user).await?, ..user };
+    users::set_password(&tx, &user.id, &hash).await?;
+    let entry = audit::Entry::new(&tx, &request.audit_actor(&user), "setup", &user.account);
+    entry.add(&tx, "OK", Changes::of_user(&User::default(), &user)).await?;
+    tx.commit().await?;
+    Ok(user)
 }

@@ -3,6 +3,7 @@
 use super::changeable;
 use crate::desk::conversations;
 use crate::done;
+use messages::accounts::audit::changes::Target;
 use messages::base::limits;
 use messages::cases::actions::{self, Update};
 use messages::cases::import::{self, ImportedCase};
@@ -12,6 +13,7 @@ use messages::cases::{links, notices, relations};
 use messages::organisation::rights::Right;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::{CaseId, ConversationId, transact, wording};
+use serde_json::json;
 use web_base::Caller;
 use web_base::api::{Id, Nothing, Written, answers, requests};
 use web_base::{Problem, Result};
@@ -80,8 +82,19 @@ answers! {
 }
 
 pub async fn update(caller: &Caller, UpdateCase { id, update }: UpdateCase) -> Result<Nothing> {
-    check_update(caller, &changeable(caller, &id).await?, &update)?;
+    let case = changeable(caller, &id).await?;
+    check_update(caller, &case, &update)?;
     transact!(caller.store(), |tx| actions::update(tx, &id, &update, caller.case_actor()).await).await?;
+    // The subject and the fields may have a customer's data.
+    let old =
+        json!({ "state": case.state, "owner": case.owner, "queue": case.queue, "priority": case.priority });
+    let new = json!({
+        "state": update.state.unwrap_or(case.state),
+        "owner": update.owner.as_ref().unwrap_or(&case.owner),
+        "queue": update.queue.as_ref().unwrap_or(&case.queue),
+        "priority": update.priority.map_or(json!(case.priority), |priority| json!(priority)),
+    });
+    caller.note_change(Target { kind: "case", id: &id, name: &format!("#{}", case.number) }, &old, &new);
     Ok(Nothing {})
 }
 

@@ -19,7 +19,6 @@ use messages::organisation::rights::Right::{
 use messages::{CaseId, wording};
 use web_base::Caller;
 use web_base::{Problem, Result};
-use web_catalogue::Kind;
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
@@ -97,7 +96,6 @@ pub(crate) const FEATURE: Feature = Feature {
         ("fields/save", "/field/label"),
         ("fields/delete", "/name"),
     ],
-    things: &[("sla-policies/", Kind::SlaPolicy, "/id"), ("cases/delete-view", Kind::CaseView, "/id")],
     with_large_body: &["cases/ask", "cases/import", "cases/save-draft"],
 };
 

@@ -63,7 +63,6 @@ pub(crate) const FEATURE: Feature = Feature {
         "contacts/related",
     ],
     audit_subjects: &[("contacts/erase", "/also"), ("companies/save", "/company/name")],
-    things: &[("companies/delete", web_catalogue::Kind::Company, "/id")],
     with_large_body: &[],
 };
 

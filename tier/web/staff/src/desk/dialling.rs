@@ -157,6 +157,7 @@ async fn confirm(caller: &Caller, id: &ConversationId, continues: &ConversationI
 
 pub(crate) async fn hold(caller: &Caller, request: HoldCall) -> Result<Nothing> {
     let conversation = find(caller, &request.conversation).await?;
+    caller.check_knows_owner(&conversation).await?;
     let mut tx = caller.store().begin().await?;
     calls::hold(&mut tx, &conversation.id, caller.agent(), request.is_held).await?;
     done(tx).await

@@ -70,6 +70,5 @@ pub(crate) const FEATURE: Feature = Feature {
         "conversations/history",
     ],
     audit_subjects: &[("calls/start", "/continues"), ("phones/save", "/user"), ("phones/save", "/phone")],
-    things: &[],
     with_large_body: &["conversations/send"],
 };

@@ -1,6 +1,7 @@
 //! The part of the directory that depends on its user.
 
 use super::shared::Shared;
+use crate::auth::time_limits::SessionLimits;
 use crate::calls::browser_phones::BrowserPhone;
 use crate::desk::phone_lines::{self, CallLine};
 use crate::organisation::key_creators;
@@ -54,6 +55,7 @@ answers! {
         /// For supervisors and administrators: a recent call to an emergency number.
         emergency_notice: Option<EmergencyNotice>,
         has_companies: bool,
+        session: SessionLimits,
         /// The swaps that wait for the user's answer. Absent without a desk or a published week.
         swap_offers: Option<i64>,
         public_url: Option<String>,
@@ -112,6 +114,7 @@ impl Personal {
             } else {
                 None
             },
+            session: SessionLimits::of(&caller.session),
             has_companies: caller.is_staff() && companies::exist(store, &caller.user.account).await?,
             swap_offers: if shared.common().has_published_week && !caller.agent().is_empty() {
                 Some(workforce::requests::swaps::count_offers(store, caller.agent()).await?)

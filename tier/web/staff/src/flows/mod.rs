@@ -9,7 +9,6 @@ use crate::feature::{Feature, endpoints};
 use messages::organisation::rights::Right::{
     ManageConversations, ManageFlows, ManageTouchpoints, UseDesk, ViewConversations,
 };
-use web_catalogue::Kind;
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
@@ -58,6 +57,5 @@ pub(crate) const FEATURE: Feature = Feature {
         "bots/unanswered",
     ],
     audit_subjects: &[],
-    things: &[("flows/", Kind::Flow, "/id"), ("bots/", Kind::Bot, "/id")],
     with_large_body: &["bots/save", "bots/import", "flows/save", "flows/check", "flows/try"],
 };

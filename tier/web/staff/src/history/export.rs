@@ -30,7 +30,7 @@ pub async fn download(Path(what): Path<String>, request: Request) -> Result<Resp
     let subject = format!("{}, {:.64}", caller.domain.id, request.query("conversation"));
     web_base::audit::record(
         caller.store(),
-        &caller.user,
+        &caller.audit_actor(),
         &format!("download/{what}"),
         subject.trim_end_matches(", "),
         answer,

@@ -17,6 +17,5 @@ pub(crate) const FEATURE: Feature = Feature {
     },
     not_audited: &["set-aside", "set-aside/count"],
     audit_subjects: &[],
-    things: &[],
     with_large_body: &[],
 };

@@ -61,5 +61,5 @@ pub(crate) async fn download(request: &Request, caller: &Caller) -> Result<Respo
         http::download::file(&request.tier, &Client::user(&caller.user), content).await
     };
     let subject = format!("{}, {id:.64}", caller.domain.id);
-    audit::record(caller.store(), &caller.user, "download/set-aside", &subject, answer).await
+    audit::record(caller.store(), &caller.audit_actor(), "download/set-aside", &subject, answer).await
 }

@@ -58,7 +58,6 @@ pub(crate) const FEATURE: Feature = Feature {
         ("wallboard-links/create", "/view/queues"),
         ("wallboard-links/create", "/view/teams"),
     ],
-    things: &[("wallboard-links/revoke", web_catalogue::Kind::WallboardLink, "/id")],
     with_large_body: &[],
 };
 

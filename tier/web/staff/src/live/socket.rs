@@ -56,6 +56,9 @@ pub async fn open(request: Request) -> Result<Response> {
     // Refused within the socket: a page cannot read the status of a failed upgrade.
     let caller = Caller::of(&request).await;
     let caller = caller.and_then(|caller| caller.require(Right::ViewLive).map(|()| caller));
+    if let Err(problem) = &caller {
+        request.note_refusal(problem).await;
+    }
     let mut slots = Vec::new();
     if let Ok(Caller { tier, user, .. }) = &caller {
         let limits = tier.config.limits;
@@ -114,12 +117,22 @@ impl Viewer {
         if renewed.permissions != self.caller.permissions {
             return Err(Problem::unavailable("the user's rights have changed"));
         }
+        self.caller = renewed;
         Ok(())
+    }
+
+    /// A change of a role or of a team's members has no signal for each user, and the end of a session has none.
+    async fn review_if_due(&mut self) -> Result {
+        let has_changed = self.settings_changes != Some(self.caller.store().settings_changes());
+        if has_changed || self.caller.is_session_due() { self.review().await } else { Ok(()) }
     }
 
     async fn receive(&mut self, socket_event: SocketEvent) -> Result {
         match socket_event {
-            SocketEvent::Silence => self.socket.ping().await,
+            SocketEvent::Silence => {
+                self.review_if_due().await?;
+                self.socket.ping().await
+            }
             SocketEvent::Pong => Ok(()),
             SocketEvent::Message(input) => match input.read()? {
                 ClientMessage::Selection(wanted) => self.selection(*wanted),
@@ -140,10 +153,7 @@ impl Viewer {
     }
 
     async fn show(&mut self, viewer_filter: ViewerFilter) -> Result {
-        // A change of a role or of a team's members has no signal for each user.
-        if self.settings_changes != Some(self.caller.store().settings_changes()) {
-            self.review().await?;
-        }
+        self.review_if_due().await?;
         let (area, readable) =
             (self.caller.area(Right::ViewLive), self.caller.area(Right::ViewConversations));
         let changes = viewer_filter.since(&self.shown, &area, &readable);

@@ -4,6 +4,7 @@ pub(crate) mod api_keys;
 pub(crate) mod key_creators;
 pub(crate) mod provisioning;
 pub mod roles;
+pub(crate) mod sign_in_limits;
 pub(crate) mod sign_in_rule;
 pub mod statuses;
 pub mod teams;
@@ -12,7 +13,6 @@ use crate::feature::{Feature, endpoints};
 use messages::organisation::rights::Right::{
     ManageKeys, ManagePeople, ManageRoles, ManageSettings, ManageSignIn, ManageTeams, ViewPeople,
 };
-use web_catalogue::Kind;
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
@@ -28,6 +28,7 @@ pub(crate) const FEATURE: Feature = Feature {
         [ManageKeys]:
             "api-keys" => api_keys::list,
             "api-keys/create" => api_keys::create,
+            "api-keys/change" => api_keys::change,
             "api-keys/revoke" => api_keys::revoke;
         [ManageRoles]:
             "roles/save" => roles::save,
@@ -41,6 +42,8 @@ pub(crate) const FEATURE: Feature = Feature {
             "provisioning/save-claim" => provisioning::save_claim,
             "provisioning/retry" => provisioning::retry,
             "provisioning/dismiss-refusal" => provisioning::dismiss_refusal,
+            "sign-in-limits" => sign_in_limits::get,
+            "sign-in-limits/save" => sign_in_limits::save,
             "sign-in-rule" => sign_in_rule::get,
             "sign-in-rule/save" => sign_in_rule::save;
     },
@@ -51,6 +54,7 @@ pub(crate) const FEATURE: Feature = Feature {
         "provisioning",
         "provisioning/status",
         "provisioning/groups",
+        "sign-in-limits",
         "sign-in-rule",
     ],
     audit_subjects: &[
@@ -68,11 +72,6 @@ pub(crate) const FEATURE: Feature = Feature {
         ("provisioning/save-mapping", "/mapping/team"),
         ("provisioning/save-mapping", "/mapping/queues"),
         ("provisioning/save-claim", "/claim"),
-    ],
-    things: &[
-        ("teams/delete", Kind::Team, "/id"),
-        ("roles/delete", Kind::Role, "/id"),
-        ("provisioning/delete-mapping", Kind::GroupMapping, "/id"),
     ],
     with_large_body: &[],
 };

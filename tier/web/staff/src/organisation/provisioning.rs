@@ -1,6 +1,7 @@
 //! The endpoints for group mappings, and for the state of provisioning.
 
 use crate::done;
+use messages::accounts::audit::changes::Target;
 use messages::organisation::provisioning::claims::{self, ClaimSettings};
 use messages::organisation::provisioning::due;
 use messages::organisation::provisioning::groups::{self, GroupSize};
@@ -132,12 +133,10 @@ pub(crate) async fn save_claim(caller: &Caller, request: SaveGroupsClaim) -> Res
     let settings =
         ClaimSettings { name: request.claim, missing_removes_groups: request.missing_claim_removes_groups };
     let tx = caller.store().begin().await?;
-    caller
-        .require_unchanged(&tx, async {
-            let stored = claims::settings(&tx, &caller.user.account).await?;
-            Ok(json!({ "claim": stored.name, "missing_claim_removes_groups": stored.missing_removes_groups }))
-        })
-        .await?;
+    let as_form = |settings: &ClaimSettings| json!({ "claim": settings.name, "missing_claim_removes_groups": settings.missing_removes_groups });
+    let stored = async || messages::Result::Ok(as_form(&claims::settings(&tx, &caller.user.account).await?));
+    caller.require_unchanged(&tx, stored()).await?;
+    caller.note_change(Target::settings("provisioning"), &stored().await?, &as_form(&settings));
     claims::set_settings(&tx, &caller.user.account, &settings).await?;
     done(tx).await
 }

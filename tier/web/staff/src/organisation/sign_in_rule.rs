@@ -1,6 +1,7 @@
 //! The endpoints for what the account requires of a sign-in.
 
 use crate::done;
+use messages::accounts::audit::changes::Target;
 use messages::staff::sign_in_rule::{self, Counts, SignInRule};
 use messages::staff::users::{self, Role};
 use messages::staff::{oidc_subjects, second_factor};
@@ -39,11 +40,10 @@ pub(crate) async fn save(caller: &Caller, SaveSignInRule { rule }: SaveSignInRul
         check_way_in(caller).await?;
     }
     let tx = caller.store().begin().await?;
-    caller
-        .require_unchanged(&tx, async {
-            Ok(json!({ "rule": sign_in_rule::get(&tx, &caller.user.account).await? }))
-        })
-        .await?;
+    let stored =
+        async || messages::Result::Ok(json!({ "rule": sign_in_rule::get(&tx, &caller.user.account).await? }));
+    caller.require_unchanged(&tx, stored()).await?;
+    caller.note_change(Target::settings("sign_in"), &stored().await?, &json!({ "rule": rule }));
     sign_in_rule::set(&tx, &caller.user.account, rule).await?;
     done(tx).await
 }

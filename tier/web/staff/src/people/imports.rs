@@ -135,12 +135,11 @@ impl ImportSlice {
     }
 
     fn job<'a>(&self, caller: &'a Caller, cluster: &'a Cluster) -> Job<'a> {
-        let Caller { domain, user, .. } = caller;
         Job {
             store: caller.store(),
             cluster,
-            domain,
-            user,
+            domain: &caller.domain,
+            actor: caller.audit_actor(),
             importer: caller,
             kind: self.kind,
             options: self.options,

@@ -85,6 +85,5 @@ pub(crate) const FEATURE: Feature = Feature {
         ("queues/add", "/names"),
         ("people/save", "/phone"),
     ],
-    things: &[],
     with_large_body: &[],
 };

@@ -164,14 +164,13 @@ pub(crate) async fn store(
     }
     if extras.reset_sso {
         oidc_subjects::forget(&tx, &id).await?;
-        let saved = users::get(&tx, &user.account, &id).await?;
-        audit::add(&tx, &caller.user, "users/reset-sso", &saved.email, "OK").await?;
+        audit::add(&tx, &caller.audit_actor(), "users/reset-sso", &id, "OK").await?;
     }
     if let Some(request) = &extras.idempotent {
         api_requests::finish(&tx, request, &id).await?;
     }
     if extras.password_hash.is_some() || user.disabled || extras.reset_sso {
-        sessions::end_others(&mut tx, &id, &caller.session).await?;
+        sessions::end_others(&mut tx, &id, &caller.session.id).await?;
     }
     if former.disabled && !user.disabled {
         // The caller's notice of keys that were left behind may end.
@@ -195,7 +194,7 @@ pub(crate) async fn reset_second_factor(caller: &Caller, request: Id) -> Result<
     let user = manageable(caller, &request.id).await?;
     let mut tx = caller.store().begin().await?;
     second_factor::remove(&tx, &user.id).await?;
-    sessions::end_others(&mut tx, &user.id, &caller.session).await?;
+    sessions::end_others(&mut tx, &user.id, &caller.session.id).await?;
     crate::done(tx).await
 }
 
@@ -219,18 +218,18 @@ pub(crate) async fn change_password(caller: &Caller, request: ChangePassword) ->
     let hash = users::hash_password(&caller.user.account, &request.password).await?;
     let mut tx = caller.store().begin().await?;
     users::set_password(&tx, &caller.user.id, &hash).await?;
-    sessions::end_others(&mut tx, &caller.user.id, &caller.session).await?;
+    sessions::end_others(&mut tx, &caller.user.id, &caller.session.id).await?;
     crate::done(tx).await
 }
 
 pub(crate) async fn sessions(caller: &Caller, _: Nothing) -> Result<Sessions> {
     let sessions = sessions::list(caller.store(), &caller.user.id).await?;
-    Ok(Sessions { current: caller.session.clone(), sessions })
+    Ok(Sessions { current: caller.session.id.clone(), sessions })
 }
 
 /// Without an id, the caller's own.
 pub(crate) async fn end_session(caller: &Caller, request: Id) -> Result<Nothing> {
-    let id = Some(&request.id).filter(|id| !id.is_empty()).unwrap_or(&caller.session);
+    let id = Some(&request.id).filter(|id| !id.is_empty()).unwrap_or(&caller.session.id);
     let mut tx = caller.store().begin().await?;
     sessions::end(&mut tx, &caller.user.id, id).await?;
     crate::done(tx).await

@@ -24,7 +24,6 @@ pub(super) const FEATURE: Feature = Feature {
     },
     not_audited: &["planning/adherence/today", "planning/adherence/day"],
     audit_subjects: &[],
-    things: &[],
     with_large_body: &[],
 };
 

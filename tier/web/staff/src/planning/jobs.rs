@@ -19,7 +19,6 @@ pub(super) const FEATURE: Feature = Feature {
     },
     not_audited: &["planning/jobs", "planning/jobs/get", "planning/jobs/cancel"],
     audit_subjects: &[],
-    things: &[],
     with_large_body: &[],
 };
 

@@ -9,7 +9,6 @@ pub(super) mod steps;
 
 use crate::feature::{Feature, endpoints};
 use messages::organisation::rights::Right::{DecideAppeals, ManageQuality, ReviewQuality, UseDesk};
-use web_catalogue::Kind;
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
@@ -70,6 +69,5 @@ pub(crate) const FEATURE: Feature = Feature {
         ("quality/", "/filter/agent"),
         ("quality/", "/seed"),
     ],
-    things: &[("quality/scorecards/delete", Kind::Scorecard, "/id")],
     with_large_body: &[],
 };

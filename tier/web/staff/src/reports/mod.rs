@@ -19,7 +19,6 @@ use web_base::Caller;
 use web_base::api::{Id, Nothing, answers, requests};
 use web_base::problem::Refusal;
 use web_base::{Problem, Result};
-use web_catalogue::Kind;
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
@@ -50,13 +49,6 @@ pub(crate) const FEATURE: Feature = Feature {
         ("report-keys/", "/name"),
         ("report-keys/", "/access"),
         ("report-keys/", "/queues"),
-    ],
-    things: &[
-        ("reports/delete", Kind::SavedReport, "/id"),
-        ("reports/unschedule", Kind::ReportSchedule, "/id"),
-        ("reports/send-now", Kind::ReportSchedule, "/id"),
-        ("reports/schedule", Kind::SavedReport, "/report"),
-        ("report-keys/revoke", Kind::ReportKey, "/id"),
     ],
     with_large_body: &[],
 };

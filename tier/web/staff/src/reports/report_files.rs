@@ -44,7 +44,7 @@ pub async fn download(request: Request) -> Result<Response> {
     let wanted: Result<Wanted> = Input::parse(request.query("request").as_bytes()).and_then(Input::read);
     let subject = format!("{}{}", caller.domain.id, wanted.as_ref().map(Wanted::subject).unwrap_or_default());
     let send = async { file(&caller, wanted?, style(&request)?, &request.query("title")).await };
-    audit::record(caller.store(), &caller.user, "reports/file", &subject, send).await
+    audit::record(caller.store(), &caller.audit_actor(), "reports/file", &subject, send).await
 }
 
 fn style(request: &Request) -> Result<Style> {

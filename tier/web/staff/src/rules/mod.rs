@@ -65,7 +65,6 @@ pub(crate) const FEATURE: Feature = Feature {
         ("rules/", "/deed"),
         ("conversations/run-rule", "/rule"),
     ],
-    things: &[("rules/", web_catalogue::Kind::Rule, "/id")],
     with_large_body: &[],
 };
 

@@ -1,14 +1,12 @@
-//! The endpoints of a domain's settings, its audit log and its failed jobs.
+//! The endpoints of a domain's settings and its failed jobs.
 
-pub(crate) mod audit;
 pub(crate) mod daily_limits;
 pub(crate) mod desk_settings;
 pub(crate) mod failures;
 pub(crate) mod search;
 
 use crate::feature::{Feature, endpoints};
-use messages::organisation::rights::Right::{ManageAccount, ManageSettings, ManageTemplates, ViewAuditLog};
-use web_catalogue::Kind;
+use messages::organisation::rights::Right::{ManageAccount, ManageSettings, ManageTemplates};
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
@@ -25,14 +23,11 @@ pub(crate) const FEATURE: Feature = Feature {
             "failures/retry" => failures::retry,
             "failures/dismiss-restore" => failures::dismiss_restore,
             "failures/dismiss" => failures::dismiss;
-        [ViewAuditLog]:
-            "audit" => audit::list;
         [ManageAccount]:
             "search/settings" => search::setting,
             "search/save" => search::save;
     },
-    not_audited: &["templates", "daily-limits", "failures", "audit", "search/settings"],
+    not_audited: &["templates", "daily-limits", "failures", "search/settings"],
     audit_subjects: &[],
-    things: &[("templates/delete", Kind::Template, "/id"), ("settings/save", Kind::Settings, "")],
     with_large_body: &[],
 };

@@ -1,7 +1,9 @@
 //! The endpoints for the account's search in messages.
 
 use crate::done;
+use messages::accounts::audit::changes::Target;
 use messages::lists::word_index::{self, Setting};
+use serde_json::json;
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::{Nothing, requests};
@@ -18,6 +20,12 @@ pub(crate) async fn setting(caller: &Caller, _: Nothing) -> Result<Setting> {
 
 pub(crate) async fn save(caller: &Caller, request: SaveSearch) -> Result<Nothing> {
     let mut tx = caller.store().begin().await?;
+    let former = json!({ "is_enabled": word_index::setting(&tx, &caller.user.account).await?.is_enabled });
+    caller.note_change(
+        Target::settings("message_search"),
+        &former,
+        &json!({ "is_enabled": request.is_enabled }),
+    );
     word_index::enable(&mut tx, &caller.user.account, request.is_enabled).await?;
     done(tx).await
 }

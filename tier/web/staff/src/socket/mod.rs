@@ -56,6 +56,9 @@ fn windows() -> u32 {
 pub async fn open(request: Request) -> Result<Response> {
     // Refused within the socket: a page cannot read the status of a failed upgrade.
     let caller = Caller::of(&request).await;
+    if let Err(problem) = &caller {
+        request.note_refusal(problem).await;
+    }
     let mut slots = Vec::new();
     if let Ok(Caller { tier, user, .. }) = &caller {
         let limits = tier.config.limits;
@@ -89,7 +92,7 @@ async fn serve(mut socket: Socket, caller: Result<Caller>, takes_parts: bool) {
         },
         Err(problem) => return socket.close(Err(problem)).await,
     };
-    let mut page = Page::new(socket);
+    let mut page = Page::new(socket, window.caller.store().clock().clone());
     let outcome = window.run(&mut page).await;
     window.read_marks.detach_all();
     let _ = window.desk.release(&window.caller, String::new()).await;
@@ -138,6 +141,10 @@ impl Window {
         opening.spawn(sleep(OPENING_MAX).map(|()| drop(turn)));
         page.during(self.show_directory(true).boxed()).await?;
         loop {
+            if self.caller.is_session_due() {
+                page.during(self.renew_rights().boxed()).await?;
+            }
+            page.session_end = self.caller.session.end();
             page.beats = self.desk.beats().cloned();
             for (message, span) in std::mem::take(&mut self.unsent) {
                 page.socket.send(message).instrument(span).boxed().await?;

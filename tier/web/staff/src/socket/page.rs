@@ -1,6 +1,7 @@
 //! The page at the other end of a socket. Its pings and heartbeats go on while its window waits for the store.
 
 use super::protocol::ClientMessage;
+use messages::Clock;
 use std::collections::VecDeque;
 use tokio::sync::mpsc;
 use web_base::http::socket::{Socket, SocketEvent};
@@ -21,11 +22,23 @@ pub(super) struct Page {
     /// pages of release 126654f, whose script never answers.
     unanswered: Option<u32>,
     waiting: VecDeque<ClientMessage>,
+    /// From this time on, each ping wakes the window, which then checks its session.
+    pub(super) session_end: i64,
+    clock: Clock,
 }
 
 impl Page {
-    pub(super) fn new(socket: Socket) -> Self {
-        Self { socket, beats: None, is_active: false, unanswered: None, waiting: VecDeque::new() }
+    pub(super) fn new(socket: Socket, clock: Clock) -> Self {
+        let waiting = VecDeque::new();
+        Self {
+            socket,
+            beats: None,
+            is_active: false,
+            unanswered: None,
+            waiting,
+            session_end: i64::MAX,
+            clock,
+        }
     }
 
     /// The next message for the window. Safe to cancel.
@@ -78,6 +91,9 @@ impl Page {
     }
 
     async fn ping(&mut self) -> Result {
+        if self.session_end <= self.clock.now() {
+            self.waiting.push_back(ClientMessage::Awake);
+        }
         self.unanswered = self.unanswered.map(|count| count + 1);
         if self.unanswered.is_some_and(|count| count > UNANSWERED_MAX) {
             return Err(Problem::unavailable("the page is asleep"));

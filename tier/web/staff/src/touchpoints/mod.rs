@@ -14,7 +14,6 @@ use messages::organisation::rights::Right::{
     ImportCases, ManageAutomations, ManageFlows, ManageRouting, ManageSettings, ManageTemplates,
     ManageTouchpoints,
 };
-use web_catalogue::Kind;
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
@@ -49,6 +48,5 @@ pub(crate) const FEATURE: Feature = Feature {
         "round-trips/latest",
     ],
     audit_subjects: &[("calls/download-trace", "/call_id")],
-    things: &[("entrances/save", Kind::Touchpoint, "/touchpoint")],
     with_large_body: &["entrances/save-profile"],
 };

@@ -85,7 +85,7 @@ async fn start(caller: &Caller, request: &Request, callback: &str) -> Result<Res
         verifier: encryption::token(),
         expires_at: caller.store().now() + LIFE_MS,
     };
-    let encrypted = BASE64_URL_SAFE_NO_PAD.encode(key(caller).encrypt_json(&caller.session, &state));
+    let encrypted = BASE64_URL_SAFE_NO_PAD.encode(key(caller).encrypt_json(&caller.session.id, &state));
     Ok(Redirect::to(&client.address(Attempt { callback, verifier: &state.verifier }, &encrypted))
         .into_response())
 }
@@ -94,7 +94,7 @@ async fn finish(caller: &Caller, request: &Request, callback: &str) -> Result<Re
     let expired =
         || Problem::invalid("this sign-in has expired, or was started in another session: start it again");
     let encrypted = BASE64_URL_SAFE_NO_PAD.decode(request.query("state")).unwrap_or_default();
-    let state: State = key(caller).decrypt_json(&caller.session, encrypted).map_err(|_| expired())?;
+    let state: State = key(caller).decrypt_json(&caller.session.id, encrypted).map_err(|_| expired())?;
     let Account { holder, client, credentials } = Account::of(caller, &state.target).await?;
     if state.expires_at <= caller.store().now() || state.token_url != client.token_url() {
         return Err(expired());
@@ -127,7 +127,8 @@ async fn finish(caller: &Caller, request: &Request, callback: &str) -> Result<Re
         Holder::Connection(connection) => ("connection", &connection.domain, &connection.id),
     };
     let subject = format!("{domain}, {id}");
-    let outcome = audit::record(caller.store(), &caller.user, "oauth/callback", &subject, redeem).await;
+    let outcome =
+        audit::record(caller.store(), &caller.audit_actor(), "oauth/callback", &subject, redeem).await;
     let word = if outcome.is_ok() { "ok" } else { "failed" };
     Ok(Redirect::to(&format!("/admin/{kind}s?domain={domain}&signed_in={word}&{kind}={id}")).into_response())
 }

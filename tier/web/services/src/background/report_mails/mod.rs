@@ -211,7 +211,7 @@ impl MailingJob<'_> {
     async fn audit(&self, address: &str) -> Result {
         let subject = format!("{}, {}, {address}", self.domain.id, self.attempt.schedule.report);
         let tx = self.tier.store.begin().await?;
-        audit::add(&tx, &self.owner, MAILED_ROWS, &subject, "OK").await?;
+        audit::add(&tx, &audit::Actor::of(&self.owner, ""), MAILED_ROWS, &subject, "OK").await?;
         Ok(tx.commit().await?)
     }
 }

@@ -65,7 +65,7 @@ pub(super) async fn run(
     step: Step,
     part: &mut Part,
 ) -> Result {
-    let editor = PeopleEditor::new(job.store, job.cluster, job.domain).on_behalf_of(&job.user.email);
+    let editor = PeopleEditor::new(job.store, job.cluster, job.domain).importing_as(&job.actor);
     let mut checker = RowChecker::new(job, &editor).await?;
     let mut writes = Vec::new();
     for record in records {
@@ -187,7 +187,7 @@ impl<'a> RowChecker<'a> {
 
     /// Without their role, importers might not be able to finish the file.
     fn check_own_role(&self, former: &User, user: &User) -> Result {
-        if former.email != self.job.user.email || user.role == former.role {
+        if former.email != self.job.actor.email || user.role == former.role {
             return Ok(());
         }
         Err(Problem::wrong(if former.role == Role::Administrator {

@@ -8,10 +8,13 @@ use axum::response::Response;
 use futures::FutureExt;
 use messages::accounts::domains;
 use messages::reporting::live::wallboard_links::{self, Link};
+use messages::staff::sign_in_limits;
+use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
+use web_base::auth::networks;
 use web_base::http::Request;
 use web_base::http::socket::{self, Socket, SocketEvent};
 use web_base::{Problem, Result, Tier};
@@ -38,22 +41,25 @@ enum ServerMessage<'a> {
 }
 
 pub async fn open(request: Request) -> Result<Response> {
-    let tier = Arc::clone(&request.tier);
-    socket::upgrade(request, "wallboard", Vec::new(), &SCREENS, |socket| serve(tier, socket).boxed()).await
+    let (tier, address) = (Arc::clone(&request.tier), request.address());
+    socket::upgrade(request, "wallboard", Vec::new(), &SCREENS, move |socket| {
+        serve(tier, address, socket).boxed()
+    })
+    .await
 }
 
-async fn serve(tier: Arc<Tier>, mut socket: Socket) {
-    let outcome = admit_and_show(&tier, &mut socket).await;
+async fn serve(tier: Arc<Tier>, address: IpAddr, mut socket: Socket) {
+    let outcome = admit_and_show(&tier, address, &mut socket).await;
     socket.close(outcome).await;
 }
 
-async fn admit_and_show(tier: &Arc<Tier>, socket: &mut Socket) -> Result {
+async fn admit_and_show(tier: &Arc<Tier>, address: IpAddr, socket: &mut Socket) -> Result {
     let secret = timeout(OPENING_MAX, receive_secret(socket)).await;
     let secret = secret.map_err(|_| Problem::unavailable("the page has not sent its link"))??;
     let link = wallboard_links::with_secret(&tier.store, &secret).await?.ok_or_else(open_link::refusal)?;
     let _of_link = tier.limiter.hold(SCREENS_PER_LINK, "wallboards of this link", &link.id)?;
     let _of_account = tier.limiter.hold(SCREENS_PER_ACCOUNT, "wallboards of this account", &link.account)?;
-    show(tier, socket, &link).await
+    show(tier, address, socket, &link).await
 }
 
 async fn receive_secret(socket: &mut Socket) -> Result<String> {
@@ -69,9 +75,9 @@ async fn receive_secret(socket: &mut Socket) -> Result<String> {
     }
 }
 
-/// The link is checked again before each update.
-async fn show(tier: &Arc<Tier>, socket: &mut Socket, link: &Link) -> Result {
-    let mut former = OpenLink::current(tier, link).await?;
+/// The link and the account's networks are checked again before each update.
+async fn show(tier: &Arc<Tier>, address: IpAddr, socket: &mut Socket, link: &Link) -> Result {
+    let mut former = checked(tier, address, link).await?;
     socket.send(ServerMessage::Board { board: &former.board }).await?;
     let domain = domains::get(&tier.store, &link.domain).await?;
     let selection = Selection { zone: link.view.zone.clone(), period: link.view.period, list: None };
@@ -79,7 +85,7 @@ async fn show(tier: &Arc<Tier>, socket: &mut Socket, link: &Link) -> Result {
     let mut shown = ViewerFilter::default();
     loop {
         let next = next_snapshot(socket, &mut watch).await?;
-        let current = OpenLink::current(tier, link).await?;
+        let current = checked(tier, address, link).await?;
         if current.scope != former.scope {
             return Err(Problem::unavailable("the rights of the link's creator have changed"));
         }
@@ -91,6 +97,11 @@ async fn show(tier: &Arc<Tier>, socket: &mut Socket, link: &Link) -> Result {
         shown = next;
         former = current;
     }
+}
+
+async fn checked(tier: &Arc<Tier>, address: IpAddr, link: &Link) -> Result<Arc<OpenLink>> {
+    networks::check_staff(&sign_in_limits::networks(&tier.store, &link.account).await?, address)?;
+    OpenLink::current(tier, link).await
 }
 
 /// Keeps the socket alive meanwhile. A page cannot ask for anything, so its messages are ignored.

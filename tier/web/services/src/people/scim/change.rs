@@ -9,6 +9,7 @@ use super::schemas::ResourceType;
 use super::values::{self, Object, as_list, field, text};
 use messages::Tx;
 use messages::accounts::audit;
+use messages::accounts::audit::changes::Changes;
 use messages::base::limits;
 use messages::organisation::provisioning::lookup::Lookup;
 use serde_json::Value;
@@ -100,6 +101,17 @@ pub(super) async fn record(resources: &Resources, tx: &Tx, action: &str, subject
     record_outcome(resources, tx, action, subject, "OK").await
 }
 
+/// The same with a user's old and new values.
+pub(super) async fn record_changes(
+    resources: &Resources,
+    tx: &Tx,
+    action: &str,
+    subject: &str,
+    changes: Changes,
+) -> Result {
+    Ok(audit::Entry::new(tx, &resources.caller.audit_actor(), action, subject).add(tx, "OK", changes).await?)
+}
+
 /// The same with the reason of a refusal as its outcome.
 pub(super) async fn record_outcome(
     resources: &Resources,
@@ -108,5 +120,5 @@ pub(super) async fn record_outcome(
     subject: &str,
     outcome: &str,
 ) -> Result {
-    Ok(audit::add(tx, &resources.caller.user, action, subject, outcome).await?)
+    Ok(audit::add(tx, &resources.caller.audit_actor(), action, subject, outcome).await?)
 }

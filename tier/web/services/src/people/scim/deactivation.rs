@@ -11,6 +11,7 @@ use super::schemas::ResourceType;
 use super::user_writes::{self, Attempt};
 use super::values::{as_boolean, as_list, field};
 use crate::people::sign_out::hand_back;
+use messages::accounts::audit::changes::Changes;
 use messages::organisation::provisioning::{refused_deactivations, scim_users};
 use messages::staff::sessions;
 use messages::staff::users::{self, User};
@@ -81,7 +82,7 @@ async fn shut_out(resources: &Resources, id: &str) -> Result {
     users::save_locked(&mut tx, &former, &user).await?;
     scim_users::note_deactivation(&tx, &user).await?;
     sessions::end_others(&mut tx, id, "").await?;
-    change::record(resources, &tx, DEACTIVATE, id).await?;
+    change::record_changes(resources, &tx, DEACTIVATE, id, Changes::of_user(&former, &user)).await?;
     tx.commit().await?;
     hand_back(&resources.caller, &user).await;
     Ok(())

@@ -8,6 +8,7 @@ use super::values::{self, Object, as_list, is_primary, text};
 use super::{names, patch};
 use crate::people::provisioning;
 use crate::people::sign_out::hand_back;
+use messages::accounts::audit::changes::{Changes, Target};
 use messages::customers::backfill;
 use messages::organisation::provisioning::mappings::{self, Mapping};
 use messages::organisation::provisioning::scim_users::{self, ScimUser, creation_time};
@@ -16,7 +17,7 @@ use messages::sql::Json;
 use messages::staff::sessions;
 use messages::staff::users::{self, Role, User};
 use messages::{Db, Error, Tx, new_id};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 /// The most bytes of one user's attributes.
 const STORED_BYTES_MAX: usize = 64 << 10;
@@ -41,7 +42,8 @@ pub(super) async fn create(resources: &Resources, change: Change) -> Result<Stri
     let mut tx = resources.caller.store().begin().await?;
     tx.exclusively("users").await?;
     let user = save(resources, &mut tx, &blank, &ScimUser::default(), attributes).await?;
-    change::record(resources, &tx, "scim/create-user", &user.id).await?;
+    change::record_changes(resources, &tx, "scim/create-user", &user.id, Changes::of_user(&blank, &user))
+        .await?;
     note_first_record(&tx, &user).await?;
     tx.commit().await?;
     Ok(user.id)
@@ -75,7 +77,10 @@ pub(super) async fn update(
     if record.is_name_made_up {
         names::follow_parts(&mut attributes, &present);
     }
+    let (former_ids, ids) = (provider_ids(&present), provider_ids(&attributes));
     let user = save(resources, &mut tx, &former, &record, attributes).await?;
+    let mut changes = Changes::of_user(&former, &user);
+    changes.compare(Target::user(&user), former_ids, ids);
     if was_refused && (user.disabled || active.is_some()) {
         refused_deactivations::clear(&tx, &user.account, id).await?;
     }
@@ -84,7 +89,7 @@ pub(super) async fn update(
         (true, false) => "scim/reactivate-user",
         _ => "scim/change-user",
     };
-    change::record(resources, &tx, action, id).await?;
+    change::record_changes(resources, &tx, action, id, changes).await?;
     if record.staff.is_empty() {
         note_first_record(&tx, &user).await?;
     }
@@ -105,6 +110,11 @@ pub(super) async fn update(
     Ok(())
 }
 
+/// The attributes by which the provider finds a user.
+fn provider_ids(attributes: &Object) -> Value {
+    json!({ "userName": text(attributes, "userName"), "externalId": text(attributes, "externalId") })
+}
+
 /// The user is shut out first. If the cluster is then unavailable, the provider's next attempt finishes the deletion.
 pub(super) async fn delete(resources: &Resources, id: &str) -> Result {
     let (caller, account) = (&resources.caller, resources.account());
@@ -113,7 +123,10 @@ pub(super) async fn delete(resources: &Resources, id: &str) -> Result {
     let user = User { disabled: true, ..former.clone() };
     users::save_locked(&mut tx, &former, &user).await?;
     sessions::end_others(&mut tx, id, "").await?;
-    change::record(resources, &tx, "scim/delete-user", &format!("{id}, {}", user.email)).await?;
+    let mut changes = Changes::default();
+    changes.compare(Target::user(&former), json!(former), Value::Null);
+    change::record_changes(resources, &tx, "scim/delete-user", &format!("{id}, {}", user.email), changes)
+        .await?;
     tx.commit().await?;
 
     hand_back(caller, &user).await;

@@ -29,9 +29,13 @@ pub(super) fn as_list(value: &Value) -> &[Value] {
     }
 }
 
-/// Entra ID writes a boolean as `"True"` or `"False"`.
+/// Entra ID writes a boolean as `"True"` or `"False"`, and scripts as 1 or 0.
 pub(super) fn as_boolean(value: &Value) -> Option<bool> {
-    value.as_bool().or_else(|| value.as_str()?.to_ascii_lowercase().parse().ok())
+    match value.as_str().map_or_else(|| value.to_string(), |text| text.trim().to_ascii_lowercase()).as_str() {
+        "true" | "1" => Some(true),
+        "false" | "0" => Some(false),
+        _ => None,
+    }
 }
 
 pub(super) fn is_primary(entry: &Value) -> bool {

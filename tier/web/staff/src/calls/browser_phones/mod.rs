@@ -1,4 +1,4 @@
-//! The endpoints of the phone in the browser. Each acts only on the caller's own phone.
+//! The endpoints of the phone in the browser. They need no right, because each acts only on the caller's own phone.
 
 mod feed;
 
@@ -23,11 +23,10 @@ pub(super) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
         OwnAccount:
             "browser-phone/save" => save,
-            "browser-phone/hang-up" => hang_up;
-        [Right::UseDesk, Right::MonitorCalls]:
             "browser-phone/parties" => parties,
             "browser-phone/connect" => connect,
             "browser-phone/answer" => answer,
+            "browser-phone/hang-up" => hang_up,
             "browser-phone/press" => press,
             "browser-phone/echo" => start_echo;
     },
@@ -40,7 +39,6 @@ pub(super) const FEATURE: Feature = Feature {
         "browser-phone/echo",
     ],
     audit_subjects: &[],
-    things: &[],
     with_large_body: &[],
 };
 

@@ -34,6 +34,5 @@ pub(super) const FEATURE: Feature = Feature {
         "conferences/remove",
     ],
     audit_subjects: &[],
-    things: &[],
     with_large_body: &[],
 };

@@ -7,7 +7,6 @@ mod speech;
 use crate::feature::Feature;
 use crate::feature::endpoints;
 use messages::organisation::rights::Right::{ManageFlows, ManageRouting};
-use web_catalogue::Kind;
 
 pub(super) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
@@ -39,11 +38,6 @@ pub(super) const FEATURE: Feature = Feature {
         ("speech/save", "/settings/synthesis/address"),
         ("speech/save", "/settings/transcription/address"),
         ("speech/test", "/server/model"),
-    ],
-    things: &[
-        ("prompts/delete", Kind::Prompt, "/id"),
-        ("queue-audio/save", Kind::QueueAudio, "/queue"),
-        ("speech/save", Kind::Speech, ""),
     ],
     with_large_body: &["prompts/save"],
 };

@@ -39,7 +39,6 @@ pub(super) const FEATURE: Feature = Feature {
     },
     not_audited: &["recordings", "recordings/settings"],
     audit_subjects: &[("recordings/save-settings", "/queues")],
-    things: &[("recordings/save-settings", web_catalogue::Kind::Recording, "")],
     with_large_body: &[],
 };
 
@@ -120,7 +119,7 @@ async fn resume(caller: &Caller, request: RecordedConversation) -> Result<Nothin
 }
 
 async fn request_pause(caller: &Caller, id: &ConversationId, is_paused: bool) -> Result<Nothing> {
-    check_in_workspace(caller, id).await?;
+    caller.check_knows_owner(&in_workspace(caller, id).await?).await?;
     let tx = caller.store().begin().await?;
     live::request_pause(&tx, id, live::Requester::Agent(caller.agent()), is_paused).await?;
     done(tx).await
@@ -137,16 +136,16 @@ async fn transcribe(
 
 /// Deletes the audio and the transcript.
 async fn delete(caller: &Caller, WhichRecording { conversation, kind }: WhichRecording) -> Result<Nothing> {
-    check_in_workspace(caller, &conversation).await?;
+    in_workspace(caller, &conversation).await?;
     let mut tx = caller.store().begin().await?;
     removal::delete(&mut tx, &conversation, kind, &caller.user.name).await?;
     redaction::redact_transcript(&mut tx, &conversation, kind == Kind::Voicemail, &caller.user.name).await?;
     done(tx).await
 }
 
-async fn check_in_workspace(caller: &Caller, id: &ConversationId) -> Result {
+async fn in_workspace(caller: &Caller, id: &ConversationId) -> Result<conversation::Conversation> {
     match conversation::find(caller.store(), id).await? {
-        Some(conversation) if conversation.domain == caller.domain.id => Ok(()),
+        Some(conversation) if conversation.domain == caller.domain.id => Ok(conversation),
         _ => Err(Problem::unknown("conversation")),
     }
 }

@@ -69,7 +69,8 @@ pub async fn download(request: Request) -> Result<Response> {
     let person = ContactsOfPerson { id: request.query("id").into(), also };
     let ids: Vec<String> = person.ids().take(1 + RELATED_MAX).map(|id| format!("{id:.64}")).collect();
     let subject = format!("{}, {}", caller.domain.id, ids.join(", "));
-    audit::record(caller.store(), &caller.user, "download/person", &subject, export(caller, &person)).await
+    audit::record(caller.store(), &caller.audit_actor(), "download/person", &subject, export(caller, &person))
+        .await
 }
 
 async fn export(caller: &Caller, person: &ContactsOfPerson) -> Result<Response> {

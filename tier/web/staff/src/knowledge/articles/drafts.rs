@@ -126,7 +126,7 @@ pub(super) async fn get(
     for version in &versions {
         people.extend([version.edited_by.as_str(), version.published_by.as_str()]);
     }
-    let names = audit::names(store, &caller.user.account, people).await?;
+    let names = audit::lists::names(store, &caller.user.account, people).await?;
     let html = render(caller, id, &translation.body).await?;
     Ok(ArticleToEdit { article, languages, translation, html, versions, names })
 }

@@ -71,7 +71,6 @@ pub(super) const FEATURE: Feature = Feature {
         ("knowledge/categories/save", "/name"),
         ("knowledge/categories/delete", "/slug"),
     ],
-    things: &[],
     with_large_body: &[
         "knowledge/articles/preview",
         "knowledge/articles/create",

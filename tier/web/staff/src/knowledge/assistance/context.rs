@@ -27,6 +27,15 @@ impl<'a> Context<'a> {
         Ok(Self { caller, conversation, thread })
     }
 
+    /// The same for an action that shows something of the messages. For an ended conversation it is audited.
+    pub(super) async fn read(caller: &'a Caller, id: &ConversationId, action: &str) -> Result<Self> {
+        let context = Self::open(caller, id).await?;
+        if context.conversation.ended_at.is_some() {
+            web_base::audit::note_reading(caller, action, id).await?;
+        }
+        Ok(context)
+    }
+
     pub(super) fn queue(&self) -> Option<&str> {
         Some(self.conversation.queue.as_str()).filter(|queue| !queue.is_empty())
     }

@@ -33,7 +33,7 @@ answers! {
 }
 
 pub(super) async fn write(caller: &Caller, Id { id }: Id<ConversationId>) -> Result<ReplyDraft> {
-    let context = Context::open(caller, &id).await?;
+    let context = Context::read(caller, &id, "conversations/draft").await?;
     // The search may already send the question to a server for embeddings.
     let settings = models::settings(caller.store(), &caller.domain.id).await?;
     if !settings.allows(Use::Draft, context.queue()) {

@@ -43,6 +43,5 @@ pub(super) const FEATURE: Feature = Feature {
         "knowledge/desk/translations",
     ],
     audit_subjects: &[],
-    things: &[],
     with_large_body: &[],
 };

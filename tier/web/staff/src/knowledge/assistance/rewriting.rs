@@ -86,7 +86,7 @@ pub(super) async fn translate_message(
 ) -> Result<Translation> {
     let (id, number) = (&request.conversation, request.number);
     let language = language_of(&request.language)?;
-    let context = Context::open(caller, id).await?;
+    let context = Context::read(caller, id, "conversations/translate").await?;
     let stored = context.translations().await?;
     if let Some(known) = stored.into_iter().find(|one| one.number == number && one.language == language.code)
     {
@@ -105,5 +105,10 @@ pub(super) async fn stored_translations(
     caller: &Caller,
     Id { id }: Id<ConversationId>,
 ) -> Result<Vec<Translation>> {
-    Context::open(caller, &id).await?.translations().await
+    let context = Context::open(caller, &id).await?;
+    let translations = context.translations().await?;
+    if context.conversation.ended_at.is_some() && !translations.is_empty() {
+        web_base::audit::note_reading(caller, "conversations/translate", &id).await?;
+    }
+    Ok(translations)
 }

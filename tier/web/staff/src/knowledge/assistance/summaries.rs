@@ -32,7 +32,7 @@ answers! {
 
 pub(super) async fn write(caller: &Caller, request: SummaryRequest) -> Result<ProposedSummary> {
     let language = language_of(&request.language)?;
-    let context = Context::open(caller, &request.conversation).await?;
+    let context = Context::read(caller, &request.conversation, "conversations/summarise").await?;
     let transcript = context.transcript(Recipient::Colleague).await?;
     if transcript.lines.is_empty() {
         return Err(no_text());

@@ -12,7 +12,6 @@ use serde_json::json;
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::{Nothing, answers};
-use web_catalogue::Kind;
 use web_services::knowledge::help_centre::{Links, catalogue};
 
 pub(super) const FEATURE: Feature = Feature {
@@ -23,7 +22,6 @@ pub(super) const FEATURE: Feature = Feature {
     },
     not_audited: &["knowledge/help-centre"],
     audit_subjects: &[("knowledge/help-centre/save", "/address")],
-    things: &[("knowledge/help-centre/save", Kind::HelpCentre, "")],
     with_large_body: &[],
 };
 

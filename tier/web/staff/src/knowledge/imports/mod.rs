@@ -29,7 +29,6 @@ pub(super) const FEATURE: Feature = Feature {
     },
     not_audited: &["knowledge/import/read", "knowledge/import/preview"],
     audit_subjects: &[("knowledge/import/add", "/articles/0/file")],
-    things: &[],
     with_large_body: &["knowledge/import/read", "knowledge/import/preview", "knowledge/import/add"],
 };
 

@@ -22,6 +22,5 @@ pub(super) const FEATURE: Feature = Feature {
     },
     not_audited: &["knowledge/replay", "knowledge/missing", "knowledge/measures"],
     audit_subjects: &[],
-    things: &[],
     with_large_body: &["knowledge/replay"],
 };

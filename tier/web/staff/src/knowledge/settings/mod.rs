@@ -15,7 +15,6 @@ use web_base::Caller;
 use web_base::Result;
 use web_base::api::{Nothing, answers, requests};
 use web_base::http::Rate;
-use web_catalogue::Kind;
 use web_services::knowledge::models::ModelClient;
 
 const TESTS: Rate = Rate(20, "tests of models");
@@ -35,7 +34,6 @@ pub(super) const FEATURE: Feature = Feature {
         ("knowledge/settings/save", "/settings/language_model/model"),
         ("knowledge/settings/test", "/server/model"),
     ],
-    things: &[("knowledge/settings/save", Kind::Models, "")],
     with_large_body: &[],
 };
 

@@ -11,7 +11,6 @@ use channels::Channel;
 use messages::organisation::rights::Right::{ManagePlanning, ViewPlanning};
 use reports::file_formats::Separator;
 use web_base::api::{answers, requests};
-use web_catalogue::Kind;
 
 pub(super) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
@@ -51,7 +50,6 @@ pub(super) const FEATURE: Feature = Feature {
         ("planning/marked-days/", "/day"),
         ("planning/staffing/", "/week"),
     ],
-    things: &[("planning/staffing/save-settings", Kind::Staffing, "/queue")],
     with_large_body: &["planning/imports/preview", "planning/imports/add"],
 };
 

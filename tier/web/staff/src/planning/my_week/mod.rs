@@ -29,6 +29,5 @@ pub(super) const FEATURE: Feature = Feature {
         ("my-week/ask-leave", "/dates/last_day"),
         ("my-week/ask-swap", "/colleague"),
     ],
-    things: &[],
     with_large_body: &[],
 };

@@ -38,7 +38,6 @@ pub(super) const FEATURE: Feature = Feature {
         ("planning/leave/enter", "/leave/dates/first_day"),
         ("planning/leave/enter", "/leave/dates/last_day"),
     ],
-    things: &[],
     with_large_body: &[],
 };
 

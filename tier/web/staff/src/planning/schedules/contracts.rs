@@ -3,6 +3,7 @@
 use super::{ScheduledTeam, read_only, teams_of};
 use crate::done;
 use crate::planning::visible_area;
+use messages::accounts::audit::changes::Target;
 use messages::organisation::rights::Right::ManagePlanning;
 use messages::wording;
 use std::collections::BTreeSet;
@@ -85,6 +86,14 @@ pub(super) async fn assign(caller: &Caller, request: AssignContract) -> Result<N
     }
     if let Some(is_left_out) = request.is_left_out {
         people::set_left_out(&tx, domain, &members, is_left_out).await?;
+    }
+    for member in &members {
+        let new = people::Member {
+            contract: request.contract.as_ref().unwrap_or(&member.contract).clone(),
+            is_left_out: request.is_left_out.unwrap_or(member.is_left_out),
+            ..member.clone()
+        };
+        caller.note_change(Target { kind: "agent", id: &member.agent, name: &member.name }, member, &new);
     }
     done(tx).await
 }

@@ -11,7 +11,6 @@ use messages::organisation::teams;
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::answers;
-use web_catalogue::Kind;
 use workforce::schedules::people::Member;
 
 pub(super) const FEATURE: Feature = Feature {
@@ -45,10 +44,6 @@ pub(super) const FEATURE: Feature = Feature {
         ("planning/contracts/assign", "/contract"),
         ("planning/contracts/assign", "/agents"),
         ("planning/schedules/", "/week"),
-    ],
-    things: &[
-        ("planning/contracts/assign", Kind::Contract, "/contract"),
-        ("planning/contracts/delete", Kind::Contract, "/id"),
     ],
     with_large_body: &[],
 };

@@ -30,7 +30,6 @@ pub(super) const FEATURE: Feature = Feature {
     },
     not_audited: &["planning/what-if/choices", "planning/what-if/runs", "planning/what-if/result"],
     audit_subjects: &[("planning/what-if/start", "/from"), ("planning/what-if/start", "/to")],
-    things: &[],
     with_large_body: &[],
 };
 

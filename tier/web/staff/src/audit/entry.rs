@@ -1,30 +1,27 @@
-//! Decides which actions enter the audit log and with which subject, and lists the log.
+//! Decides which actions enter the audit log and with which subject.
 
 use crate::feature::Feature;
 use axum::response::Response;
-use messages::accounts::{audit, domains};
 use messages::base::limits;
 use messages::cases::actions::Update;
 use messages::cases::state::State;
 use messages::lists::conversation_lists;
 use serde::Deserialize;
-use serde_json::Value;
-use std::collections::{BTreeMap, BTreeSet};
+use serde_json::{Value, json};
 use web_base::Caller;
-use web_base::Result;
-use web_base::api::answers;
-use web_base::audit::{changed_settings, record_with_details};
+use web_base::audit::record_with_changes;
 use web_base::http::Input;
-use web_catalogue::{Kind, Thing, Workspace};
+use web_base::{Problem, Result};
+use web_catalogue::Snapshot;
 
 /// The cluster's methods that only read, or are the daily work of a desk.
 const UNAUDITED_METHODS: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];
 /// The fields that name an action's subject. None holds a secret or a customer's data.
-const SUBJECTS: &str = "/id /into /contact /queue /agent /touchpoint /conversation /user/email /user/role /template/name \
+const SUBJECTS: &str = "/id /into /contact /queue /agent /touchpoint /conversation /user/id /user/email /user/role /template/name \
     /bot/id /bot/name /settings/name /settings/address";
 /// Entries of a list that a subject names.
 const LISTED_MAX: usize = 200;
-const SEPARATOR: &str = ", ";
+pub(super) const SEPARATOR: &str = ", ";
 
 pub(crate) fn covers(feature: &Feature, name: &str) -> bool {
     !UNAUDITED_METHODS.iter().any(|prefix| name.starts_with(prefix)) && !feature.not_audited.contains(&name)
@@ -62,9 +59,7 @@ fn changed_parts(update: &Update) -> Vec<&'static str> {
 /// The entry of a request that is about to be performed.
 pub(crate) struct Entry {
     subject: String,
-    /// The kind and id of the configured thing that it is about.
-    about: Option<(Kind, String)>,
-    before: Option<Thing>,
+    before: Snapshot,
 }
 
 impl Entry {
@@ -76,16 +71,9 @@ impl Entry {
         input: &Input,
     ) -> Result<Option<Self>> {
         let Some(mut parts) = subject(caller, feature, name, input).await? else { return Ok(None) };
-        let about =
-            feature.things.iter().find(|(start, ..)| name.starts_with(start)).map(|(_, kind, field)| {
-                let id = input.0.pointer(field).and_then(Value::as_str);
-                (*kind, id.unwrap_or_default().to_owned())
-            });
-        let before = find(caller, about.as_ref()).await?;
-        // Its name cannot be looked up once it is deleted.
-        let unlisted = before.as_ref().filter(|thing| !thing.name.is_empty() && !parts.contains(&thing.name));
-        parts.extend(unlisted.map(|thing| thing.name.clone()));
-        Ok(Some(Self { subject: parts.join(SEPARATOR), about, before }))
+        let before = Snapshot::take(caller, name, &input.0, "").await;
+        parts.extend(before.name().map(str::to_owned).filter(|name| !parts.contains(name)));
+        Ok(Some(Self { subject: parts.join(SEPARATOR), before }))
     }
 
     pub(crate) async fn record(
@@ -96,20 +84,22 @@ impl Entry {
     ) -> Result<Response> {
         let act_and_compare = async {
             let response = act.await?;
-            // The action has succeeded, also if its effect cannot be read.
-            let about = self.about.as_ref().filter(|_| self.before.as_ref().is_some_and(Thing::has_settings));
-            let after = find(caller, about).await.ok().flatten();
-            let changed =
-                self.before.as_ref().zip(after).map(|(before, after)| before.changed_settings(&after));
-            Ok((response, changed_settings(changed.iter().flatten())))
+            let (response, answer) =
+                if self.before.is_empty() { (response, Value::Null) } else { read(response).await? };
+            // An article goes by its slug.
+            let result_id = json!([answer["id"], answer["slug"]]);
+            Ok((response, self.before.changes(caller, &result_id).await))
         };
-        record_with_details(caller.store(), &caller.user, name, &self.subject, act_and_compare).await
+        record_with_changes(caller.store(), &caller.audit_actor(), name, &self.subject, act_and_compare).await
     }
 }
 
-async fn find(caller: &Caller, about: Option<&(Kind, String)>) -> Result<Option<Thing>> {
-    let Some((kind, id)) = about else { return Ok(None) };
-    web_catalogue::find(Workspace::of(caller, &caller.domain), *kind, id).await
+/// A response, and its JSON. The handlers of pages have that in memory.
+async fn read(response: Response) -> Result<(Response, Value)> {
+    let (head, body) = response.into_parts();
+    let bytes = axum::body::to_bytes(body, usize::MAX).await.map_err(Problem::unavailable)?;
+    let answer = serde_json::from_slice(&bytes).unwrap_or_default();
+    Ok((Response::from_parts(head, bytes.into()), answer))
 }
 
 /// The parts of a request's subject; `None` if the request is exempt.
@@ -142,11 +132,6 @@ async fn subject(
     let parts = parts.into_iter().filter(|part| !part.is_empty());
     let mut parts: Vec<String> = parts.map(|part| format!("{part:.*}", limits::NAME_MAX)).collect();
     parts.extend(stored_conversation(caller, name, input).await?);
-    if name.starts_with("Admin/Change") {
-        parts.extend(
-            texts_at(input, "/mask").iter().map(|field| format!("setting:{field:.*}", limits::NAME_MAX)),
-        );
-    }
     // A review's id says nothing to a reader, and it may be deleted.
     if name.starts_with("quality/reviews/") {
         let id = input.0["id"].as_str().unwrap_or_default();
@@ -166,28 +151,4 @@ async fn stored_conversation(caller: &Caller, name: &str, input: &Input) -> Resu
     Ok(conversation_lists::routed(caller.store(), routing)
         .await?
         .map(|summary| summary.conversation.id.to_string()))
-}
-
-answers! {
-    pub struct AuditPage {
-        rows: Vec<audit::Entry>,
-        next: Option<String>,
-        /// The names of the rows' actors, and of the parts of their subjects that have one.
-        names: BTreeMap<String, String>,
-    }
-}
-
-pub(crate) async fn list(caller: &Caller, filter: audit::Filter) -> Result<AuditPage> {
-    let (store, account) = (caller.store(), &caller.user.account);
-    let rows = audit::page(store, account, &filter).await?;
-    let keys: BTreeSet<&str> =
-        rows.iter().flat_map(|row| row.subject.split(SEPARATOR).chain([row.actor.as_str()])).collect();
-    let mut names = BTreeMap::new();
-    for domain in
-        domains::list(store, account).await?.iter().filter(|domain| keys.contains(domain.id.as_str()))
-    {
-        names.extend(web_catalogue::names(Workspace::of(caller, domain), &keys).await?);
-    }
-    names.extend(audit::names(store, account, keys).await?);
-    Ok(AuditPage { next: rows.get(limits::PAGE - 1).map(|last| last.id.clone()), rows, names })
 }
