@@ -12,6 +12,7 @@ type PluralText = Partial<Record<Intl.LDMLPluralRule, string>> & { other: string
 type Translation<English> = Record<keyof English, string | PluralText>;
 type TextKey =
   | keyof typeof import("./texts/en/admin.js").staff
+  | keyof typeof import("./texts/en/audit.js").staff
   | keyof typeof import("./texts/en/flows/bots.js").staff
   | keyof typeof import("./texts/en/cases.js").staff
   | keyof typeof import("./texts/en/common.js").staff

@@ -10,6 +10,7 @@ import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { choices, dateTime, moment, t, word } from "../lib/text.js";
 import { call, directory } from "../shell/session.js";
+import { networksCell, networksField } from "./key-networks.js";
 import { keyCreator } from "./organisation/key-creator.js";
 import { snippet } from "./touchpoints/install.js";
 
@@ -51,12 +52,13 @@ function settingsOf(key) {
         choices: offered.map(({ id, name }) => [id, name]),
         hint: t("report_key_queues_hint"),
       }),
+      networksField(),
     ],
     action: async (values) =>
       key
         ? call("report-keys/change", {
             ...values,
-            original: { name: key.name, access: key.access, queues: key.queues },
+            original: { name: key.name, access: key.access, queues: key.queues, networks: key.networks },
           })
         : showSecret(await call("report-keys/create", values)),
   };
@@ -98,6 +100,7 @@ export async function reportKeys(element, id) {
         (key) =>
           key.queues.length ? truncatedTags(key.queues.map(queueName).sort(compare)) : t("report_key_all_queues"),
       ],
+      [t("networks"), networksCell],
       [
         t("report_key_made"),
         (key) => [h("div", {}, dateTime(key.made_at)), keyCreator(key.creator)],

@@ -3,7 +3,7 @@
 import { h } from "../lib/dom.js";
 import { word } from "../lib/text.js";
 import { has } from "../shell/rights.js";
-import { audit } from "./audit-log.js";
+import { audit } from "./audit/page.js";
 import { bots } from "./bots/list.js";
 import { firstSteps } from "./getting-started.js";
 import { failures } from "./health/failed-jobs.js";

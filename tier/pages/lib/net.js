@@ -40,11 +40,38 @@ export const backOff = (attempt) => Math.min(200 * 2 ** attempt, 3000) * (0.5 + 
 /** @param {number} ms */
 export const sleep = (ms) => new Promise((wake) => setTimeout(wake, ms));
 
+/** The header of a request that does not count as a user's activity. */
+const BACKGROUND = { "centralita-background": "1" };
+
+/** Requests and sockets wait for it. @type {Promise<void> | undefined} */
+let hold;
+
+/** Makes requests and sockets wait while the user has no session. @returns {() => void} lets them go on */
+export function holdBack() {
+  let release = () => {};
+  hold = new Promise((resolve) => {
+    release = resolve;
+  });
+  return () => {
+    hold = undefined;
+    release();
+  };
+}
+
+/** A request without input that nothing holds back. @param {string} path @param {boolean} isActivity */
+export const postAtOnce = (path, isActivity) => send(path, {}, isActivity ? {} : BACKGROUND, CALL_MS);
+
 /**
  * @param {string} path @param {unknown} input @param {Fields} headers
  * @param {AbortSignal} [signal] replaces the time limit @returns {Promise<Json>} JSON, or a file's blob
  */
 export async function post(path, input, headers = {}, patienceMs = CALL_MS, signal = undefined) {
+  if (hold) await hold;
+  return send(path, input, path.startsWith("/api/") ? { ...BACKGROUND, ...headers } : headers, patienceMs, signal);
+}
+
+/** @param {string} path @param {unknown} input @param {Fields} headers @param {number} patienceMs @param {AbortSignal} [signal] */
+async function send(path, input, headers, patienceMs, signal) {
   const body = JSON.stringify(input, (_, value) =>
     typeof value === "string" ? value.replace(/\p{Surrogate}/gu, "\ufffd") : value,
   );
@@ -90,6 +117,7 @@ export function connect(path, on) {
   }
   /** Firefox delays a socket by up to a minute after failed ones, so a plain request finds out first whether the server is back. */
   async function redial() {
+    if (hold) await hold;
     const isBack = await fetch("/health", { signal: AbortSignal.timeout(PROBE_MS) }).then(
       ({ status }) => status < 500,
       () => false,

@@ -1,6 +1,6 @@
 // The snapshot of a signed-in user, who chooses its period and its list of conversations.
 
-import { url } from "../shell/session.js";
+import { emit, url } from "../shell/session.js";
 import { Feed } from "./snapshot-feed.js";
 import { knownZone } from "./state/time-zone.js";
 
@@ -11,7 +11,7 @@ export class StaffFeed extends Feed {
 
   /** @param {() => void} onchange @param {AbortSignal} signal */
   constructor(onchange, signal) {
-    super(url("/api/live/socket"), onchange, ({ type }) => type === "refused" && location.reload());
+    super(url("/api/live/socket"), onchange, ({ type, problem }) => type === "refused" && emit("shut_out", problem));
     signal.addEventListener("abort", () => this.close());
   }
 

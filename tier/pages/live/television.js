@@ -2,10 +2,11 @@
 
 import { h, pageData } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
-import { sleep } from "../lib/net.js";
+import { Problem, sleep } from "../lib/net.js";
 import { inTab } from "../lib/storage.js";
 import { addStyles } from "../lib/styles.js";
 import { addTexts, t, word } from "../lib/text.js";
+import { explain } from "../lib/ui.js";
 import { Feed } from "./snapshot-feed.js";
 import { NO_FILTER } from "./state/filtering.js";
 import { knownZone } from "./state/time-zone.js";
@@ -37,7 +38,7 @@ function reloadIfOutdated(version) {
   location.reload();
 }
 
-/** @returns {Promise<void>} */
+/** @returns {Promise<Refusal>} */
 function showUntilRefused() {
   return new Promise((resolve) => {
     /** @type {WallboardSettings | undefined} */
@@ -47,7 +48,7 @@ function showUntilRefused() {
     const wallboard = new Wallboard(main, feed, () => settings, snapshotSections(), ending.signal);
     feed.subscribe({ type: "open", secret: location.hash.slice(1) });
 
-    /** @param {{type: "board", board: Api.Wallboard} | {type: "refused"}} message */
+    /** @param {{type: "board", board: Api.Wallboard} | {type: "refused", problem: Refusal}} message */
     function receive(message) {
       if (message.type === "board") {
         settings = settingsOf(message.board);
@@ -56,7 +57,7 @@ function showUntilRefused() {
       } else if (message.type === "refused") {
         feed.close();
         ending.abort();
-        resolve();
+        resolve(message.problem);
       }
     }
   });
@@ -64,8 +65,9 @@ function showUntilRefused() {
 
 async function run() {
   for (;;) {
-    await showUntilRefused();
-    const notice = [icon("block"), h("h1", {}, t("live_link_refused")), h("p", {}, t("live_link_refused_text"))];
+    const problem = new Problem(await showUntilRefused(), 403);
+    const text = problem.code === "network_not_allowed" ? explain(problem) : t("live_link_refused_text");
+    const notice = [icon("block"), h("h1", {}, t("live_link_refused")), h("p", {}, text)];
     main.replaceChildren(h("div", { class: "wallboard-refusal", role: "alert" }, notice));
     await sleep(RETRY_MS);
   }

@@ -71,14 +71,14 @@ async function showSessions(element) {
   const { current, sessions } = await call("me/sessions");
   patch(
     element,
-    sessions.map(({ id, browser, created_at }) =>
+    sessions.map(({ id, browser, client, created_at }) =>
       h(
         "div",
         { class: "bar", key: id },
         h(
           "span",
           { class: "grow", title: browser },
-          [browser.match(/Firefox|Chrome|Safari/)?.[0], dateTime(created_at)].filter(Boolean).join(" · "),
+          [browser.match(/Firefox|Chrome|Safari/)?.[0], client, dateTime(created_at)].filter(Boolean).join(" · "),
         ),
         id === current
           ? h("span", "tag", t("this_browser"))

@@ -31,6 +31,7 @@ import {
 import { maySound, play, startAudioAtGestures } from "./sounds.js";
 import { statusTimer } from "./status-timer.js";
 import { storeOutage } from "./store-outage.js";
+import { sessionWarning } from "./time-limits.js";
 
 const addScreenParts = () => import("./load-screen-assets.js");
 const addAdminParts = () => import("../admin/load-assets.js");
@@ -263,7 +264,7 @@ function showFrame() {
       h("span", {}, t("account")),
     ),
   );
-  patch(notice, trouble() ?? notices());
+  patch(notice, trouble() ?? sessionWarning(), notices());
 }
 
 /** It opens a new tab, so that the desk stays connected. */

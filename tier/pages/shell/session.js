@@ -42,7 +42,7 @@ export const QUIET = ["unopened", "elsewhere", "replaced", "logged_out", "agent_
 /** The server's time. */
 export const now = () => Date.now() + skew;
 
-/** @typedef {"desk" | "inbox" | "directory" | "second" | "refused" | "ping" | "typing" | "thread" | "mentions" | "arrivals" | "alert" | "ending" | "rule" | "calls" | "conference" | "phone" | "reviews"} Topic */
+/** @typedef {"desk" | "inbox" | "directory" | "second" | "refused" | "ping" | "typing" | "thread" | "mentions" | "arrivals" | "alert" | "ending" | "rule" | "calls" | "conference" | "phone" | "reviews" | "shut_out"} Topic */
 const events = new EventTarget();
 
 /** @param {Topic} topic @param {unknown} [detail] */
@@ -135,7 +135,7 @@ const HANDLERS = {
   },
   phone: ({ parties }) => emit("phone", parties),
   conference: () => emit("conference"),
-  refused: () => location.reload(),
+  refused: ({ problem }) => emit("shut_out", problem),
   desk(state) {
     if (state.status === "connecting" && !state.work) return;
     Object.assign(desk, { offers: [], work: [], at: now() }, state);

@@ -4,7 +4,7 @@ import { form } from "../lib/dialog.js";
 import { focus, h, pageData } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { Problem, post } from "../lib/net.js";
-import { inTab } from "../lib/storage.js";
+import { inBrowser, inTab } from "../lib/storage.js";
 import { addTexts, language, t, word } from "../lib/text.js";
 import { button, explain } from "../lib/ui.js";
 import { codeField, recoveryCodesQuestion, setupQuestion } from "./second-factor/questions.js";
@@ -19,6 +19,13 @@ const wanted = sso ? (inTab.get("wanted") ?? "") : location.search.slice(1);
 const email = field("email", { type: "email", required: true, autocomplete: "username" });
 
 function enter() {
+  // Other windows may be waiting for it.
+  inBrowser.set("signed_in_at", Date.now());
+  if (wanted === "again") {
+    document.querySelector("main")?.remove();
+    document.body.prepend(h("main", "sign-in-page", h("h1", "card", t("signed_in_again"))));
+    return close();
+  }
   location.replace(/^\/[a-z]/.test(wanted) ? wanted : pageData.home);
 }
 
@@ -180,4 +187,5 @@ else if (link)
     (error) => askPassword(explain(error)),
   );
 else if (sso === "done") enter();
+else if (sso === "network") askPassword(t("sso_network", { address: pageData.address }));
 else askPassword(word("sso", sso ?? "", ""));

@@ -7,10 +7,11 @@ import { ask, dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { addTexts, locale, moment, t } from "../../lib/text.js";
-import { button } from "../../lib/ui.js";
+import { button, iconButton } from "../../lib/ui.js";
 import { brokenMarks } from "../../references/marks.js";
 import { postponeReload } from "../../shell/postponed-reload.js";
 import { call, navigate, now, url } from "../../shell/session.js";
+import { networksCell, networksField } from "../key-networks.js";
 import { snippet } from "../touchpoints/install.js";
 import { assignmentControl, roleName, scopeText } from "./assignment-field.js";
 import { keyCreator } from "./key-creator.js";
@@ -48,6 +49,7 @@ const newKeyPage = (element, roles) =>
         hint: t("api_key_days_hint", { count: DAYS_MAX }),
       }),
       field("role", { name: "assignment", control: assignmentControl(roles) }),
+      networksField(),
     ],
     values: { days: DAYS_USUAL },
     verb: t("create"),
@@ -55,6 +57,14 @@ const newKeyPage = (element, roles) =>
       const { secret } = await call("api-keys/create", settings);
       showSecret(secret, settings.assignment.role);
     },
+  });
+
+/** @param {Api.ListedApiKey} key */
+const changeNetworks = ({ id, name, networks }) =>
+  ask(name, {
+    fields: [networksField()],
+    values: { networks },
+    action: (values) => call("api-keys/change", { id, ...values, original: { networks } }),
   });
 
 /** @param {Api.ListedApiKey} key */
@@ -87,11 +97,17 @@ export async function apiKeysPage(element, id) {
   if (id === NEW) return newKeyPage(element, roles);
 
   /** @param {Api.ListedApiKey} key @returns {Child} */
-  const controls = (key) =>
+  const controls = (key) => [
+    iconButton(
+      "edit",
+      t("change_networks"),
+      list.changing(() => changeNetworks(key)),
+    ),
     button(
       t("report_key_revoke"),
       list.changing(() => revoke(key)),
-    );
+    ),
+  ];
 
   /** @param {Api.ListedApiKey} key */
   const lastUse = ({ used_at }) => (used_at ? moment(used_at) : t("report_key_unused"));
@@ -103,6 +119,7 @@ export async function apiKeysPage(element, id) {
     columns: [
       [t("name"), (key) => twoLines([key.name, marks(key.id)], `…${key.ending}`)],
       [t("role"), ({ assignment }) => twoLines(roleName(roles, assignment.role), scopeText(assignment)), "prose"],
+      [t("networks"), networksCell],
       [t("api_key_expiry"), expiry, "", (key) => key.expires_at],
       [t("report_key_used"), lastUse, "unbroken", (key) => key.used_at],
       [

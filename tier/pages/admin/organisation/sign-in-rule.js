@@ -7,6 +7,7 @@ import { addStyles } from "../../lib/styles.js";
 import { addTexts, number, t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
+import { limitsForm } from "./sign-in-limits.js";
 
 /** @type {Api.SignInRule[]} */
 const RULES = ["any", "second_factor", "single_sign_on"];
@@ -44,9 +45,9 @@ function option(rule, settings, onchange) {
 
 /** @param {HTMLElement} element */
 export async function signInPage(element) {
-  const [settings] = await Promise.all([
+  const [settings, limits] = await Promise.all([
     call("sign-in-rule"),
-    addTexts("organisation/administration"),
+    addTexts("organisation/administration").then(limitsForm),
     addStyles("screens"),
     addStyles("admin/organisation"),
   ]);
@@ -70,6 +71,6 @@ export async function signInPage(element) {
     h("fieldset", "card sign-in-rules", h("legend", "unseen", t("section.sign-in")), options),
     h("p", "muted", t("sign_in_rule_hint")),
   );
-  element.append(page);
-  guardLeaving(page, () => chosen !== saved);
+  element.append(page, limits.element);
+  guardLeaving(page, () => chosen !== saved || limits.hasChanges());
 }

@@ -302,7 +302,8 @@ export const staff = {
     "{name} is signed out, and their authenticator app and recovery codes stop working. First make sure that the request really comes from this person.",
   second_factor_was_reset: "The second factor was reset.",
   disable: "Disable",
-  disable_text: "They are signed out, and their conversations return to the queues.",
+  disable_text:
+    "They are signed out, their conversations return to the queues, and their unsolved cases lose their owner. Keys that they created keep working.",
   holdings: "What they still hold",
   holdings_after_disabling: "Keys that they created keep working. See what each person still holds, and hand it over.",
   key_creator_left: "Creator has left",
@@ -326,6 +327,12 @@ export const staff = {
   "entries.": "All entries",
   "entries.sign_ins": "Sign-ins",
   "entries.acts": "All except sign-ins",
+  "entries.refusals": "Refusals",
+  networks: "Allowed networks",
+  any_network: "Any",
+  change_networks: "Change the allowed networks",
+  key_networks_hint:
+    "One IP address or network per line, such as 203.0.113.0/24. If it is empty, the key works from anywhere.",
   by_person: "By person",
   everybody: "Show all people",
   audit_refused: "Refused",

@@ -1,10 +1,18 @@
 // Administration: the audit log.
 
 export const staff = {
+  audit_download: "Download as CSV",
+  audit_by_address: "All entries under this address",
+  audit_yes: "yes",
+  audit_no: "no",
+  audit_empty: "empty",
+  audit_hidden: "(not shown)",
+  audit_more_changes: { one: "{count} more change", other: "{count} more changes" },
+  audit_incomplete: "Not all changes are listed.",
   // Signing in
   "audit_action.setup": "Set up the account",
   "audit_action.sign-in/password": "Sign-in with a password",
-  "audit_action.sign-in/link": "Sign-in with a link",
+  "audit_action.sign-in/link": "Sign-in with an operator’s link",
   "audit_action.sign-in/sso": "Single sign-on",
   "audit_action.sign-in/invitation": "Accepted the invitation",
   "audit_action.sign-in/forgot": "A password reset was requested",
@@ -14,6 +22,7 @@ export const staff = {
   "audit_action.me/second-factor/confirm": "Set up a second factor",
   "audit_action.me/second-factor/renew-codes": "Renewed their recovery codes",
   "audit_action.me/second-factor/remove": "Removed their second factor",
+  "audit_action.sign-in-limits/save": "Changed the time limits or networks",
   "audit_action.sign-in-rule/save": "Changed the sign-in rule",
   "audit_action.me/end-session": "Signed out",
   "audit_action.me/password": "Changed their own password",
@@ -56,6 +65,7 @@ export const staff = {
   "audit_action.roles/save": "Saved a role",
   "audit_action.roles/delete": "Deleted a role",
   "audit_action.api-keys/create": "Created an API key",
+  "audit_action.api-keys/change": "Changed an API key’s networks",
   "audit_action.api-keys/revoke": "Revoked an API key",
   "audit_action.wallboard-links/create": "Created a wallboard link",
   "audit_action.wallboard-links/revoke": "Revoked a wallboard link",
@@ -84,6 +94,7 @@ export const staff = {
   "audit_action.provisioning/save-mapping": "Saved a group mapping",
   "audit_action.provisioning/delete-mapping": "Deleted a group mapping",
   "audit_action.provisioning/save-claim": "Set the claim with the groups",
+  "audit_action.provisioning/apply": "Changed a person as the groups require",
   "audit_action.provisioning/retry": "Applied group mappings again",
   "audit_action.provisioning/dismiss-refusal": "Dismissed a refused deactivation",
 
@@ -122,6 +133,7 @@ export const staff = {
   "audit_action.rules/enable": "Switched a rule on or off",
   "audit_action.rules/delete": "Deleted a rule",
   "audit_action.configuration/apply": "Applied configuration files",
+  "audit_action.configuration/export": "Exported the configuration",
   "audit_action.configuration/save": "Saved from configuration files",
   "audit_action.configuration/delete": "Deleted by configuration files",
   "audit_action.flows/import": "Imported a flow",
@@ -172,6 +184,9 @@ export const staff = {
   "audit_action.conversations/start": "Started a conversation",
   "audit_action.conversations/confirm": "Confirmed a sender",
   "audit_action.conversations/leave-flow": "Took a conversation out of its flow",
+  "audit_action.conversations/summarise": "Had an ended conversation summarised",
+  "audit_action.conversations/translate": "Read a translation of an ended conversation",
+  "audit_action.conversations/draft": "Had a reply to an ended conversation drafted",
   "audit_action.conversations/read": "Read an ended conversation",
   "audit_action.agents/join": "Added an agent to queues",
   "audit_action.agents/leave": "Removed an agent from queues",
@@ -230,6 +245,7 @@ export const staff = {
 
   // Files
   "audit_action.import/people": "Imported people",
+  "audit_action.import/person": "Saved a person from an import",
   "audit_action.import/queues": "Imported queues",
   "audit_action.import/contacts": "Imported contacts",
   "audit_action.import/templates": "Imported templates",
@@ -299,12 +315,16 @@ export const staff = {
   "audit_action.planning/leave/cancel": "Cancelled leave",
   "audit_action.planning/swaps/approve": "Approved a shift swap",
   "audit_action.planning/swaps/decline": "Declined a shift swap",
+  "audit_action.download/audit-log": "Exported the audit log",
   "audit_action.download/history": "Exported the history",
   "audit_action.download/transcript": "Downloaded a transcript",
   "audit_action.download/file": "Downloaded a file of an ended conversation",
   "audit_action.download/original": "Downloaded an original e-mail",
 
   // The server’s fixed words in subjects and outcomes
+  "subject.provisioning": "Provisioning",
+  "refusal.NETWORK_NOT_ALLOWED": "Network not allowed",
+  "refusal.UNAUTHENTICATED": "No longer valid",
   "subject.command line": "The command line",
   "subject.rule on": "On",
   "subject.rule off": "Off",

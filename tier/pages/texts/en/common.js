@@ -77,7 +77,7 @@ export const staff = {
   sign_out: "Sign out",
   email: "E-mail",
   password: "Password",
-  password_hint: "At least 10 characters.",
+  password_hint: "At least 10 characters. Common passwords are refused.",
   change_password: "Change password",
   current_password: "Current password",
   new_password: "New password",

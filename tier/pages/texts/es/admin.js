@@ -311,7 +311,8 @@ export const staff = {
     "Se cierran las sesiones de {name}, y su aplicación de autenticación y sus códigos de recuperación dejan de valer. Antes, asegúrate de que la petición viene de esta persona.",
   second_factor_was_reset: "Se ha restablecido el segundo factor.",
   disable: "Desactivar",
-  disable_text: "Se cierran sus sesiones, y sus conversaciones vuelven a las colas.",
+  disable_text:
+    "Se cierran sus sesiones, sus conversaciones vuelven a las colas y sus casos sin resolver quedan sin responsable. Las claves que crearon siguen funcionando.",
   holdings: "Lo que aún tiene",
   holdings_after_disabling:
     "Las claves que crearon siguen funcionando. Mira lo que aún tiene cada persona y traspásalo.",
@@ -336,6 +337,12 @@ export const staff = {
   "entries.": "Todas las entradas",
   "entries.sign_ins": "Inicios de sesión",
   "entries.acts": "Todo salvo inicios de sesión",
+  "entries.refusals": "Rechazos",
+  networks: "Redes permitidas",
+  any_network: "Cualquiera",
+  change_networks: "Cambiar las redes permitidas",
+  key_networks_hint:
+    "Una dirección IP o red por línea, como 203.0.113.0/24. Si está vacío, la clave funciona desde cualquier lugar.",
   by_person: "Por persona",
   everybody: "Mostrar a todos",
   audit_refused: "Rechazado",

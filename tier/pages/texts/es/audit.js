@@ -2,10 +2,18 @@
 
 /** @type {Translation<typeof import("../en/audit.js").staff>} */
 export const staff = {
+  audit_download: "Descargar como CSV",
+  audit_by_address: "Todas las entradas con esta dirección",
+  audit_yes: "sí",
+  audit_no: "no",
+  audit_empty: "vacío",
+  audit_hidden: "(no se muestra)",
+  audit_more_changes: { one: "{count} cambio más", other: "{count} cambios más" },
+  audit_incomplete: "No se muestran todos los cambios.",
   // Signing in
   "audit_action.setup": "Creó la cuenta",
   "audit_action.sign-in/password": "Inicio de sesión con contraseña",
-  "audit_action.sign-in/link": "Inicio de sesión con un enlace",
+  "audit_action.sign-in/link": "Inicio de sesión con un enlace del operador",
   "audit_action.sign-in/sso": "Inicio de sesión único",
   "audit_action.sign-in/invitation": "Aceptó la invitación",
   "audit_action.sign-in/forgot": "Se solicitó restablecer la contraseña",
@@ -15,6 +23,7 @@ export const staff = {
   "audit_action.me/second-factor/confirm": "Configuró un segundo factor",
   "audit_action.me/second-factor/renew-codes": "Renovó sus códigos de recuperación",
   "audit_action.me/second-factor/remove": "Quitó su segundo factor",
+  "audit_action.sign-in-limits/save": "Cambió los límites de tiempo o las redes",
   "audit_action.sign-in-rule/save": "Cambió la regla de inicio de sesión",
   "audit_action.me/end-session": "Cerró una sesión",
   "audit_action.me/password": "Cambió su contraseña",
@@ -57,6 +66,7 @@ export const staff = {
   "audit_action.roles/save": "Guardó un rol",
   "audit_action.roles/delete": "Eliminó un rol",
   "audit_action.api-keys/create": "Creó una clave de API",
+  "audit_action.api-keys/change": "Cambió las redes de una clave de API",
   "audit_action.api-keys/revoke": "Revocó una clave de API",
   "audit_action.wallboard-links/create": "Creó un enlace de wallboard",
   "audit_action.wallboard-links/revoke": "Revocó un enlace de wallboard",
@@ -85,6 +95,7 @@ export const staff = {
   "audit_action.provisioning/save-mapping": "Guardó una asignación de grupo",
   "audit_action.provisioning/delete-mapping": "Eliminó una asignación de grupo",
   "audit_action.provisioning/save-claim": "Fijó el claim de los grupos",
+  "audit_action.provisioning/apply": "Cambió a una persona según sus grupos",
   "audit_action.provisioning/retry": "Volvió a aplicar las asignaciones de grupos",
   "audit_action.provisioning/dismiss-refusal": "Descartó una desactivación rechazada",
 
@@ -123,6 +134,7 @@ export const staff = {
   "audit_action.rules/enable": "Activó o desactivó una regla",
   "audit_action.rules/delete": "Eliminó una regla",
   "audit_action.configuration/apply": "Aplicó archivos de configuración",
+  "audit_action.configuration/export": "Exportó la configuración",
   "audit_action.configuration/save": "Guardó desde archivos de configuración",
   "audit_action.configuration/delete": "Eliminó mediante archivos de configuración",
   "audit_action.flows/import": "Importó un flujo",
@@ -173,6 +185,9 @@ export const staff = {
   "audit_action.conversations/start": "Inició una conversación",
   "audit_action.conversations/confirm": "Confirmó un remitente",
   "audit_action.conversations/leave-flow": "Sacó una conversación de su flujo",
+  "audit_action.conversations/summarise": "Pidió el resumen de una conversación finalizada",
+  "audit_action.conversations/translate": "Leyó una traducción de una conversación finalizada",
+  "audit_action.conversations/draft": "Pidió un borrador de respuesta a una conversación finalizada",
   "audit_action.conversations/read": "Leyó una conversación finalizada",
   "audit_action.agents/join": "Añadió un agente a colas",
   "audit_action.agents/leave": "Quitó un agente de colas",
@@ -231,6 +246,7 @@ export const staff = {
 
   // Files
   "audit_action.import/people": "Importó personas",
+  "audit_action.import/person": "Guardó a una persona de una importación",
   "audit_action.import/queues": "Importó colas",
   "audit_action.import/contacts": "Importó contactos",
   "audit_action.import/templates": "Importó plantillas",
@@ -300,12 +316,16 @@ export const staff = {
   "audit_action.planning/leave/cancel": "Anuló una ausencia",
   "audit_action.planning/swaps/approve": "Aprobó un cambio de turno",
   "audit_action.planning/swaps/decline": "Rechazó un cambio de turno",
+  "audit_action.download/audit-log": "Exportó el registro de auditoría",
   "audit_action.download/history": "Exportó el historial",
   "audit_action.download/transcript": "Descargó una transcripción",
   "audit_action.download/file": "Descargó un archivo de una conversación finalizada",
   "audit_action.download/original": "Descargó un correo original",
 
   // The server’s fixed words in subjects and outcomes
+  "subject.provisioning": "Aprovisionamiento",
+  "refusal.NETWORK_NOT_ALLOWED": "Red no permitida",
+  "refusal.UNAUTHENTICATED": "Ya no es válida",
   "subject.command line": "La línea de comandos",
   "subject.rule on": "Activada",
   "subject.rule off": "Desactivada",

@@ -78,7 +78,7 @@ export const staff = {
   sign_out: "Cerrar sesión",
   email: "Correo electrónico",
   password: "Contraseña",
-  password_hint: "Al menos 10 caracteres.",
+  password_hint: "Al menos 10 caracteres. Se rechazan las contraseñas comunes.",
   change_password: "Cambiar contraseña",
   current_password: "Contraseña actual",
   new_password: "Nueva contraseña",

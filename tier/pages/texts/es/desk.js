@@ -129,6 +129,16 @@ export const staff = {
   "sound.transferred": "Transferencia",
   "sound.answer": "Mensaje nuevo",
   sessions: "Sesiones",
+  sign_in_again: "Volver a iniciar sesión",
+  session_ends_at: "Tu sesión termina a las {time}. Vuelve a iniciar sesión para seguir sin interrupción.",
+  session_ends_after_call:
+    "Tu sesión termina a las {time}, o al acabar tu llamada. Vuelve a iniciar sesión para seguir sin interrupción.",
+  session_idle: "Llevas un rato sin actividad, así que tu sesión termina a las {time}.",
+  session_stay: "Mantener la sesión",
+  session_paused: "Tu trabajo está en pausa",
+  session_work_kept:
+    "No cierres esta ventana: lo que {name} estaba escribiendo sigue aquí. Se descarta si inicia sesión otra persona.",
+  session_retry: "Reintentar",
   this_browser: "Este navegador",
   shortcuts: "Atajos de teclado",
   signature: "Firma",

@@ -60,6 +60,16 @@ export const staff = {
     other: "{count} people of {total} have not used single sign-on yet.",
   },
   single_sign_on_missing: "Single sign-on is not set up. Ask your operator to connect your identity provider.",
+  sign_in_limits: "Time limits and networks",
+  save_limits: "Apply the limits",
+  idle_minutes: "Idle time (minutes)",
+  idle_minutes_hint: "A session without keyboard, mouse or call ends after this time. Leave it empty for no limit.",
+  longest_hours: "Longest duration (hours)",
+  longest_hours_hint: "Then a person must sign in again. People are warned first, and a call is never cut off.",
+  staff_networks_hint:
+    "One IP address or network per line, such as 203.0.113.0/24. If it is empty, people can work from anywhere. Your address is {address}. Each API key has its own list.",
+  unlisted_proxy:
+    "{address} is a proxy that the operator has not listed, so everybody seems to come from there. Ask the operator to add it to web_proxies before you limit the networks.",
   sign_in_rule_hint: "The rule applies from each person’s next sign-in. It ends no session.",
 
   // API keys

@@ -62,6 +62,17 @@ export const staff = {
   },
   single_sign_on_missing:
     "El inicio de sesión único no está configurado. Pide a tu operador que conecte tu proveedor de identidad.",
+  sign_in_limits: "Límites de tiempo y redes",
+  save_limits: "Aplicar los límites",
+  idle_minutes: "Tiempo de inactividad (minutos)",
+  idle_minutes_hint:
+    "Una sesión sin teclado, ratón ni llamada termina tras este tiempo. Déjalo vacío para no limitarlo.",
+  longest_hours: "Duración máxima (horas)",
+  longest_hours_hint: "Después hay que volver a iniciar sesión. Se avisa antes, y nunca se corta una llamada.",
+  staff_networks_hint:
+    "Una dirección IP o red por línea, como 203.0.113.0/24. Si está vacío, se puede trabajar desde cualquier lugar. Tu dirección es {address}. Cada clave de API tiene su propia lista.",
+  unlisted_proxy:
+    "{address} es un proxy que el operador no ha declarado, así que todos parecen venir de ahí. Pide al operador que lo añada a web_proxies antes de limitar las redes.",
   sign_in_rule_hint: "La regla se aplica desde el próximo acceso de cada persona. No cierra ninguna sesión.",
 
   // API keys
