@@ -3,14 +3,14 @@
 // `colleagues` and `customers`. Another team's `work` has no reason.
 
 export const WITHOUT_A_ROLE = [
-  { reason: "her own account, and the workspace's name", names: ["page", "socket", "me/sessions"] },
+  { reason: "her own account, and the workspace's name", names: ["page", "socket", "me/session", "me/sessions"] },
 ];
 
 export const WITH_A_LIMITED_ROLE = [
   {
     reason: "their own account, desk, schedule and layout, and what they have just created",
     names: [
-      ...["me/sessions", "me/load", "socket desk", "socket inbox", "conversations/inbox", "my-week"],
+      ...["me/session", "me/sessions", "me/load", "socket desk", "socket inbox", "conversations/inbox", "my-week"],
       ...["my-week/create-link", "live/layout", "live/save-layout", "wallboard-links", "wallboard-links/create"],
       ...["contacts/create", "cases/bulk/start"],
     ],
@@ -18,7 +18,7 @@ export const WITH_A_LIMITED_ROLE = [
   {
     reason: "only their own team or queue, or the headings of an empty result",
     names: [
-      ...["live/socket wish", "agents", "agents/load", "teams", "people", "people/names", "quality/reviewers"],
+      ...["live/socket wish", "agents", "teams", "people", "people/names", "quality/reviewers"],
       ...[
         "quality/samples/preview",
         "quality/samples/draw",
@@ -34,6 +34,7 @@ export const WITH_A_LIMITED_ROLE = [
       "planning/adherence/today",
     ],
   },
+  { reason: "their own desks, and how far the store is behind", names: ["live", "agents/load"], mayBeEmpty: true },
   {
     reason: "definitions that their screens need, and samples that are the same everywhere",
     names: [

@@ -133,10 +133,11 @@ describe("outsiders", () => {
   async function assertOnlyListed(people, table) {
     const before = await firm.state();
     const line = (name, kinds) => `${name} [${kinds.join(", ")}]`;
-    const listed = table.flatMap(({ names, shows = [] }) => names.map((name) => line(name, shows)));
+    const linesOf = ({ names, shows = [] }) => names.map((name) => line(name, shows));
+    const [listed, required] = [table.flatMap(linesOf), table.filter((row) => !row.mayBeEmpty).flatMap(linesOf)];
     const found = Object.entries(await walk(people)).map(([name, kinds]) => line(name, kinds));
     const missingIn = (lines, others) => lines.filter((one) => !others.includes(one)).join("; ");
-    const [unlisted, gone] = [missingIn(found, listed), missingIn(listed, found)];
+    const [unlisted, gone] = [missingIn(found, listed), missingIn(required, found)];
     assert.ok(!unlisted && !gone, `withhold these, or list them with a reason: ${unlisted}\nno longer found: ${gone}`);
     assert.deepEqual(await firm.state(), before);
   }

@@ -6,6 +6,7 @@ import { mockProvider, newKey, register, SECRET } from "../harness/auth/oidc-pro
 import { assertAccessible, button, needsBrowser, newPage, press, see } from "../harness/browser/chromium.js";
 import { saveForm } from "../harness/browser/page-form.js";
 import { company, PASSWORD, post, setUp, user } from "../harness/company.js";
+import { until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
 
 describe("single sign-on", () => {
@@ -77,6 +78,26 @@ describe("single sign-on", () => {
     assert.equal(await entra.signIn(token(650, { xms_edov: true })), null);
     await entra.tier.printed(/leave out groups/);
     await entra.tier.stop("SIGTERM");
+  });
+
+  it("keeps to the account's networks and time limits", async () => {
+    const own = await mockProvider(account, { args: ["--web-proxies", "127.0.0.1"] });
+    const person = await newUser();
+    const from = (address) =>
+      own.signIn(verified(person.email, { sub: person.id, headers: { "x-forwarded-for": address } }));
+    await admin.call("sign-in-limits/save", {
+      idle_minutes: 30,
+      longest_hours: 8,
+      networks: ["127.0.0.1", "192.0.2.0/24"],
+    });
+    await until(async () => (await post(`${own.tier.web}/api/me/session`, {}, { cookie: admin.cookie })).idle_at);
+    assert.deepEqual([await from("198.51.100.7"), await isBound(person)], [null, false]);
+    assert.equal(await from("192.0.2.7"), person.email);
+    assert.equal(await from("192.0.2.7, 198.51.100.7"), null);
+    const { idle_at, last_at } = await post(`${own.tier.web}/api/me/session`, {}, { cookie: own.lastCookie });
+    assert.equal(Math.round((last_at - idle_at) / 60_000), 8 * 60 - 30);
+    await admin.call("sign-in-limits/save", { longest_hours: 168 });
+    await own.tier.stop("SIGTERM");
   });
 
   it("tokens in the shapes of Cognito and Okta sign a user in", async () => {
@@ -166,7 +187,7 @@ describe("single sign-on", () => {
     assert.equal(await provider.signIn(verified(ana.email, second)), null);
 
     const { rows } = await admin.call("audit");
-    const entries = rows.filter(({ actor, subject }) => actor === ana.email || subject === ana.email).reverse();
+    const entries = rows.filter(({ actor, subject }) => actor === ana.email || subject === ana.id).reverse();
     assert.deepEqual(
       entries.map(({ action, outcome }) => `${action} ${outcome}`),
       [

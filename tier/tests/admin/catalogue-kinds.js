@@ -6,9 +6,12 @@
 // effects    what the deletion of each kind that it uses does to it.
 // elsewhere  the kind that it can name only in another workspace, which has a test of its own.
 // open       reads it as its form does, and returns a function that saves the form with a number from 1 to 3.
-// changes    the setting that this form changes, if the audit log must name it.
+// changes    the setting that this form changes from 1 to 2, with its old and new value in the audit log.
+// partOf     the kind under which the audit log has its values.
+// removeOnPage  deletes it as a page does, where `remove` does it as a service.
 // nameFor    gives its name, if that is not the one that `create` got.
-// exempt     the checks that do not apply, each with its reason: audit, dialog, duplicate, export, remove or stale.
+// exempt     the checks that do not apply, each with its reason: audit, creation, dialog, draft, duplicate, export,
+//            remove or stale.
 
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -34,7 +37,11 @@ const idOf = async (firm, endpoint, input) => (await firm.admin.call(endpoint, i
 const byId = (rows, { id }) => rows.find((row) => row.id === id);
 const deleteWith = (endpoint) => ({ endpoint, remove: ({ admin }, { id }) => admin.call(endpoint, { id }) });
 /** Without the tier, as a service does. */
-const deleteInCluster = (endpoint) => ({ endpoint, remove: ({ cluster }, { id }) => cluster.ctl("delete", id) });
+const deleteInCluster = (endpoint) => ({
+  endpoint,
+  remove: ({ cluster }, { id }) => cluster.ctl("delete", id),
+  removeOnPage: deleteWith(endpoint.split(" ")[0]).remove,
+});
 const keyOf = ({ id }) => id.split(":")[1];
 const fieldsOf = ({ field, field_choice }) => (field || field_choice ? { [keyOf(field ?? field_choice)]: "Bike" } : {});
 const scopeOf = ({ domain }, { role, queue, team }) => {
@@ -121,7 +128,7 @@ export const KINDS = {
       (admin, { touchpoint, settings }, file_mib) =>
         admin.call("entrances/save", { touchpoint, settings: { ...settings, file_mib }, original: { settings } }),
     ),
-    changes: "file_mib",
+    changes: ["file_mib", 1, 2],
   },
   flow: {
     ...deleteWith("flows/delete"),
@@ -153,6 +160,7 @@ export const KINDS = {
       (admin, { revision, draft }, number, { id }) =>
         admin.call("flows/save", { id, revision, flow: { ...draft, timeout_s: 600 * number } }),
     ),
+    exempt: { draft: "only a published version enters the audit log" },
   },
   queue: {
     ...deleteInCluster("Admin/DeleteQueue"),
@@ -181,17 +189,19 @@ export const KINDS = {
           mutation: { expected_version: version },
         }),
     ),
-    changes: "waiting_max",
+    changes: ["waiting_max", 1, 2],
     exempt: { duplicate: IN_CLUSTER },
   },
   disposition: {
     create: (firm, name) => setDispositions(firm, [name]).then(() => name),
     remove: (firm) => setDispositions(firm, []),
+    partOf: "queue",
     exempt: { audit: A_VALUE, duplicate: A_VALUE, stale: A_VALUE },
   },
   hours: {
     create: (firm, name) => setHours(firm, name, 0).then(() => name),
     remove: ({ cluster, domain }, { id }) => cluster.ctl("schedule", domain, id, "--none"),
+    removeOnPage: ({ admin }, { id }) => admin.call("Admin/SetSchedule", { name: id }),
     async open(firm, { id }) {
       const { schedule } = (await firm.admin.call("Admin/ListSchedules")).schedules.find(({ name }) => name === id);
       return (number) => setHours(firm, id, number, { schedule });
@@ -245,7 +255,7 @@ export const KINDS = {
         return admin.call("connections/save", { id, name, service, settings: changed, original: { settings } });
       },
     ),
-    changes: "address",
+    changes: ["address", "https://orders.example.com/…", "https://orders.example.com/…"],
   },
   template: {
     ...deleteWith("templates/delete"),
@@ -260,7 +270,9 @@ export const KINDS = {
     ),
   },
   picture: {
-    create: (firm) => idOf(firm, "pictures/upload", { content: LOGO.toString("base64") }),
+    // An account stores the same bytes once.
+    create: (firm, name) =>
+      idOf(firm, "pictures/upload", { content: Buffer.concat([LOGO, Buffer.from(name)]).toString("base64") }),
     exempt: {
       remove: "only unused ones are deleted, when the account needs room",
       audit: "it has no name",
@@ -276,12 +288,13 @@ export const KINDS = {
       (admin, { farewell_seconds }, number) =>
         admin.call("settings/save", { settings: { farewell_seconds: number }, original: { farewell_seconds } }),
     ),
-    changes: "farewell_seconds",
-    exempt: { remove: ONCE, audit: ONCE, duplicate: ONCE, export: ONCE },
+    changes: ["farewell_seconds", 1, 2],
+    exempt: { creation: ONCE, remove: ONCE, audit: ONCE, duplicate: ONCE, export: ONCE },
   },
   tag: {
     create: (firm, name) => changeTags(firm, (tags) => [...tags, name]).then(() => name),
     remove: (firm) => changeTags(firm, () => []),
+    partOf: "settings",
     exempt: { audit: A_VALUE, duplicate: A_VALUE, stale: A_VALUE },
   },
   status: {
@@ -340,6 +353,7 @@ export const KINDS = {
   field_choice: {
     create: async (firm, label) => `${await addField(firm, label)}:Bike`,
     nameFor: (label) => `${label}: Bike`,
+    partOf: "field",
     remove: async (firm, thing) =>
       firm.admin.call("fields/save", { field: { ...(await storedField(firm, thing)), choices: ["Helmet"] } }),
     exempt: { audit: A_VALUE, duplicate: A_VALUE, stale: A_VALUE, export: A_VALUE },
@@ -380,7 +394,7 @@ export const KINDS = {
         admin.call("queue-audio/save", { queue, revision, settings: { interval_s: 10 * number } }),
     ),
     nameFor: () => "Billing",
-    changes: "interval_s",
+    changes: ["interval_s", 10, 20],
     exempt: { duplicate: "a queue has it once" },
   },
   recording: {
@@ -396,7 +410,7 @@ export const KINDS = {
       (admin, original, retention_days) =>
         admin.call("recordings/save-settings", { ...original, retention_days, original }),
     ),
-    changes: "retention_days",
+    changes: ["retention_days", 1, 2],
     exempt: { audit: ONCE, duplicate: ONCE },
   },
   speech: {
@@ -408,8 +422,8 @@ export const KINDS = {
         return admin.call("speech/save", { revision, settings: { transcription } });
       },
     ),
-    changes: "transcription",
-    exempt: { remove: ONCE, audit: ONCE, duplicate: ONCE, export: ONCE },
+    changes: ["transcription.model", "model-1", "model-2"],
+    exempt: { creation: ONCE, remove: ONCE, audit: ONCE, duplicate: ONCE, export: ONCE },
   },
   help_centre: {
     async create({ admin, domain }, name, { touchpoint }) {
@@ -423,7 +437,7 @@ export const KINDS = {
       (admin, original, number) =>
         admin.call("knowledge/help-centre/save", { ...original, name: `${number}`, original }),
     ),
-    changes: "name",
+    changes: ["name", "1", "2"],
     exempt: { audit: ONCE, duplicate: ONCE },
   },
   models: {
@@ -434,7 +448,7 @@ export const KINDS = {
       const { revision } = await firm.admin.call("knowledge/settings/get");
       return (number) => saveModels(firm, { draft: { is_on: number === 2 } }, revision);
     },
-    changes: "uses",
+    changes: ["uses.draft.is_on", false, true],
     exempt: { audit: ONCE, duplicate: ONCE, export: ONCE },
   },
   article: {
@@ -529,7 +543,13 @@ export const KINDS = {
     ...deleteWith("api-keys/revoke"),
     create: (firm, name, uses) => idOf(firm, "api-keys/create", { name, assignment: scopeOf(firm, uses), days: 1 }),
     effects: { role: "refused", queue: "broken", team: "broken" },
-    exempt: { stale: NEVER_EDITED, export: NOT_IN_FILES },
+    open: form(
+      async ({ admin }, thing) => byId(await admin.call("api-keys"), thing),
+      (admin, { id, networks }, number) =>
+        admin.call("api-keys/change", { id, networks: [`10.0.0.${number}`], original: { networks } }),
+    ),
+    changes: ["networks[0]", "10.0.0.1/32", "10.0.0.2/32"],
+    exempt: { export: NOT_IN_FILES },
   },
   scorecard: {
     ...deleteWith("quality/scorecards/delete"),
@@ -625,7 +645,7 @@ export const KINDS = {
       (admin, settings, concurrency) =>
         admin.call("planning/staffing/save-settings", { settings: { concurrency }, original: { settings } }),
     ),
-    changes: "concurrency",
+    changes: ["concurrency", 1, 2],
     exempt: { audit: ONCE, duplicate: ONCE, export: ONCE },
   },
 };

@@ -153,10 +153,26 @@ for (const [kind, row] of Object.entries(KINDS)) {
         assert.deepEqual(await broken(firm), []);
       });
 
-    it("refuses a second name and a stale form, travels in the files, and keeps its name in the audit log", async () => {
+    it("refuses a second name and a stale form, travels in the files, and has its name and values in the audit log", async () => {
       const firm = await workspace();
-      const thing = await create(firm, kind);
       const entries = () => firm.admin.call("audit", {});
+      /** The changes of this kind in the entries of an action. */
+      async function logged(act) {
+        const [last] = (await entries()).rows;
+        await act();
+        const made = (await entries()).rows.filter(({ id }) => id > last.id);
+        assert.ok(made.every(({ changes }) => !changes.is_incomplete));
+        return made.flatMap(({ changes }) => changes.list).filter((change) => change.kind === (row.partOf ?? kind));
+      }
+      let thing;
+      const created = await logged(async () => {
+        thing = await create(firm, kind);
+      });
+      if (!exempt.creation)
+        assert.ok(
+          created.some((change) => change.new !== null),
+          "give the thing its settings, and list its actions in changed_by",
+        );
       if (!exempt.duplicate)
         await assert.rejects(
           create(firm, kind, {}, thing.name),
@@ -176,21 +192,35 @@ for (const [kind, row] of Object.entries(KINDS)) {
         const [mine, theirs] = [await row.open(firm, thing), await row.open(firm, thing)];
         await theirs(1);
         await assert.rejects(mine(2), { status: 409 }, "refuse a stale form with Caller::require_unchanged");
-        await (await row.open({ ...firm, admin: { ...firm.admin, call: asPageWould(firm) } }, thing))(2);
-        if (row.changes) {
-          const settings = (await entries()).rows[0].subject.split(", ").filter((part) => part.startsWith("setting:"));
-          assert.deepEqual(settings, [`setting:${row.changes}`]);
+        const save = await row.open({ ...firm, admin: { ...firm.admin, call: asPageWould(firm) } }, thing);
+        const changes = await logged(() => save(2));
+        if (!exempt.draft) {
+          assert.ok(
+            changes.some((change) => change.old !== null && change.new !== null),
+            JSON.stringify(changes),
+          );
+          if (row.changes)
+            assert.deepEqual(
+              changes.map(({ field, old, new: value }) => [field, old, value]),
+              [row.changes],
+            );
         }
       }
 
-      if (exempt.remove || exempt.audit) return;
-      await remove(firm, thing);
+      if (exempt.remove) return;
+      const removed = await logged(() => (row.removeOnPage ?? row.remove)(firm, thing));
+      await firm.settle();
+      assert.ok(
+        removed.some(({ old }) => old !== null),
+        "a deletion logs the old values",
+      );
+      if (exempt.audit) return;
       const { rows, names } = await entries();
       const isId = (part) => /^[0-9a-f]{8}-|^[a-z]+(_\d+)+$/.test(part);
       for (const { action, subject } of rows) {
         const parts = subject.split(", ");
         const hasName = names[thing.id] || parts.some((part) => !isId(part));
-        assert.ok(!parts.includes(thing.id) || hasName, `${action} shows only an id: list it in its feature's things`);
+        assert.ok(!parts.includes(thing.id) || hasName, `${action} shows only an id: list it in its kind's changed_by`);
       }
     });
   });

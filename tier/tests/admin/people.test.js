@@ -221,8 +221,7 @@ describe("people", () => {
     await page.getByLabel("Ben Okafor 2: select").check();
     await press(page, "More");
     await press(dialog, "Disable");
-    await page.getByRole("dialog", { name: "Disable" }).waitFor();
-    await submit(page, {}, "Disable");
+    await press(page.getByRole("dialog", { name: "Disable" }), "Disable");
     await press(page.getByRole("dialog", { name: "What they still hold" }), "Close");
     await row(page, /Ben Okafor 2.*Disabled/).waitFor();
     await page.getByLabel("Ana Ruiz 1: select").press("Enter");
@@ -390,9 +389,9 @@ describe("people", () => {
 
     const page = await admin.page("/admin/audit");
     for (const entry of [
-      `Changed a touchpoint’s settings ${settings.address} Admin`,
-      "Deleted a template Farewell Admin",
-      "Deleted a queue Billing Admin",
+      new RegExp(`Changed a touchpoint’s settings ${settings.address} .*Admin`),
+      /Deleted a template Farewell .*Name: Farewell → empty.* Admin/,
+      /Deleted a queue Billing .*Admin admin@example.com 127.0.0.1/,
       "Erased a contact Contact Admin",
     ])
       await row(page, entry).waitFor();
@@ -412,6 +411,12 @@ describe("people", () => {
     await eventuallyEqual(actions, ["Signed out", "Sign-in with a password", "Sign-in with a password"]);
     await row(page, /Bea Audit.*Wrong password/).waitFor();
     await fill(page, { "Entry type": "All except sign-ins" });
+    await see(page, "Nothing matches.");
+    await fill(page, { "Entry type": "Refusals", From: "2020-01-01" });
+    await eventuallyEqual(actions, ["Sign-in with a password"]);
+    const [file] = await Promise.all([page.waitForEvent("download"), press(page, "Download as CSV")]);
+    assert.match(readFileSync(await file.path(), "utf8"), /^[^\n]*\n[^\n]*WRONG_PASSWORD[^\n]*\n$/);
+    await fill(page, { Until: "2020-12-31" });
     await see(page, "Nothing matches.");
   });
 

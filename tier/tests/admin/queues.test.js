@@ -78,7 +78,10 @@ describe("the targets of a queue's channels", () => {
     const save = (user, changes) => user.call("queues/save-channel-targets", { queue, targets, ...changes });
     await save(admin);
     const [entry] = (await admin.call("audit")).rows;
-    assert.deepEqual([entry.action, entry.subject], ["queues/save-channel-targets", `${firm.domain}, ${queue}`]);
+    assert.deepEqual(
+      [entry.action, entry.subject],
+      ["queues/save-channel-targets", `${firm.domain}, ${queue}, Support`],
+    );
 
     const sam = await firm.agent("Sam", [], "supervisor");
     await assert.rejects(save(sam), { status: 403 });

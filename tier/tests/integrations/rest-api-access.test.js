@@ -96,9 +96,10 @@ describe("each operation", () => {
 
   it("hides another account's resources", async () => {
     const other = await companyWithData(await setUp(server.web, await cluster.link(), "other@example.com"));
+    // First, because its audit log then has the ids that it has sent.
+    assert.deepEqual(await listsWithIds(other.api), []);
     for (const operation of withIds())
       assert.equal((await attempt(other.api, operation)).code, "not_found", operation.operationId);
-    assert.deepEqual(await listsWithIds(other.api), []);
     for (const path of ["/articles", "/article-categories", "/articles/search?query=fees"])
       assert.deepEqual((await other.api.get(path)).data, []);
 

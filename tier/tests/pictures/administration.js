@@ -38,7 +38,7 @@ export const ADMINISTRATION = {
     },
   },
   statuses: { path: "/admin/statuses", steps: (page) => see(page, "Add a status") },
-  "sign-in-rule": { path: "/admin/sign-in", size: SHORT, steps: (page) => see(page, /^Save$/) },
+  "sign-in-rule": { path: "/admin/sign-in", steps: (page) => see(page, /^Save$/) },
   "api-key": {
     path: "/admin/api-keys",
     async steps(page) {

@@ -68,7 +68,7 @@ export async function mockProvider(account, { offers, takes = "client_secret_bas
     tier,
     anotherBrowser: async () => cookieOf(await begin()),
     /** The address of the user who gets a session for these claims; `null` if none does. */
-    async signIn({ key = own, alg = "RS256", cookie, userInfo = {}, ...changed }) {
+    async signIn({ key = own, alg = "RS256", cookie, headers, userInfo = {}, ...changed }) {
       const begun = await begin();
       const { state, nonce } = Object.fromEntries(new URL(begun.headers.get("location")).searchParams);
       const now = Math.floor(Date.now() / 1000);
@@ -79,10 +79,11 @@ export async function mockProvider(account, { offers, takes = "client_secret_bas
       };
       const back = await fetch(`${web}/sign-in/callback?code=1&state=${state}`, {
         redirect: "manual",
-        headers: { cookie: cookie ?? cookieOf(begun) },
+        headers: { cookie: cookie ?? cookieOf(begun), ...headers },
       });
       if (!cookieOf(back)) return null;
-      const page = await fetch(web, { headers: { cookie: cookieOf(back) } });
+      this.lastCookie = cookieOf(back);
+      const page = await fetch(web, { headers: { cookie: cookieOf(back), ...headers } });
       return (await page.text()).match(/"email":"(.*?)"/)[1];
     },
   };
