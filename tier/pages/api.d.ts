@@ -392,10 +392,10 @@ interface Calls {
   "knowledge/settings/progress": { request: Nothing, answer: EmbeddingStatus };
   "knowledge/settings/mask": { request: MaskingSample, answer: MaskedSample };
   "browser-phone/save": { request: PhonePreferences, answer: Nothing };
-  "browser-phone/hang-up": { request: BrowserPartyId, answer: Nothing };
   "browser-phone/parties": { request: Nothing, answer: Array<BrowserParty> };
   "browser-phone/connect": { request: ConnectBrowser, answer: BrowserAnswer };
   "browser-phone/answer": { request: BrowserPartyId, answer: Nothing };
+  "browser-phone/hang-up": { request: BrowserPartyId, answer: Nothing };
   "browser-phone/press": { request: PressKeys, answer: Nothing };
   "browser-phone/echo": { request: StartEcho, answer: BrowserAnswer };
   "conferences/busy-agents": { request: Nothing, answer: Array<string> };
