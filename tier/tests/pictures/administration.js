@@ -38,7 +38,7 @@ export const ADMINISTRATION = {
     },
   },
   statuses: { path: "/admin/statuses", steps: (page) => see(page, "Add a status") },
-  "sign-in-rule": { path: "/admin/sign-in", steps: (page) => see(page, /^Save$/) },
+  "sign-in-rule": { path: "/admin/sign-in", size: { height: 1060 }, steps: (page) => see(page, /^Save$/) },
   "api-key": {
     path: "/admin/api-keys",
     async steps(page) {
@@ -151,6 +151,17 @@ export const ADMINISTRATION = {
       await press(page, /^New \d/);
     },
   },
-  // This comes last, so that the log has the changes that were made above.
-  "audit-log": { path: "/admin/audit", steps: rowsLoaded },
+  "audit-log": {
+    path: "/admin/audit",
+    async steps(page) {
+      const { origin } = new URL(page.url());
+      const call = (name, data) => page.request.post(`${origin}/api/${name}`, { data, headers: { origin } });
+      const { id } = await (await call("teams/save", { team: { name: "Weekend" } })).json();
+      await call("teams/save", { team: { id, name: "Weekends and holidays" } });
+      await call("settings/save", { settings: { retention_days: 730 }, original: { retention_days: 0 } });
+      await call("sign-in-limits/save", { idle_minutes: 60, longest_hours: 12 });
+      await page.reload();
+      await rowsLoaded(page);
+    },
+  },
 };
