@@ -8,6 +8,7 @@ import { before, describe, it } from "node:test";
 import { identityProvider } from "../harness/auth/scim.js";
 import { company, PASSWORD, persist, post, setUp, signIn, user } from "../harness/company.js";
 import { assign, flowOf, publish, step } from "../harness/flows.js";
+import { parts } from "../harness/imports.js";
 import { assignment } from "../harness/organisation.js";
 import { folder, until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
@@ -96,6 +97,8 @@ describe("the audit log", () => {
         `${act}`,
       );
     }
+    for await (const _ of parts(call, "imports/apply", "people", `email,name\n${ana.email},Anabel\n`));
+    assert.deepEqual(await lastValues(), [["name", "Ana", "Anabel"]]);
     await api.get("/configuration");
     assert.equal((await entries())[0].action, "configuration/export");
   });

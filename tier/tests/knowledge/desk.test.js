@@ -181,6 +181,23 @@ describe("the help at the desk", () => {
     await interrupt("translate-message", () => firm.admin.call("contacts/erase", { id: chat.root }), { status: 404 });
   });
 
+  it("a summary or a translation of an ended conversation is in the audit log", async () => {
+    const chat = await arrive();
+    modelSays("The customer asks about a refund.");
+    const read = async (user) => {
+      for (const name of ["summarise", "translate-message", "translations"]) await chat.ask(name, {}, user);
+      const { rows } = await firm.admin.call("audit");
+      return rows.filter(({ subject }) => subject.includes(chat.id)).map(({ action }) => action);
+    };
+    assert.deepEqual(await read(), []);
+    await chat.end();
+    assert.deepEqual(await read(firm.admin), [
+      "conversations/translate",
+      "conversations/translate",
+      "conversations/summarise",
+    ]);
+  });
+
   it("translations are made once, encrypted, exported after a merge, and erased", async () => {
     const chat = await arrive();
     modelSays("Zanzibar");

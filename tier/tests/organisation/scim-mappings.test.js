@@ -76,6 +76,9 @@ describe("group mappings", () => {
     assert.deepEqual(await stateOf(ana), { ...agent, refusal: "several_teams" });
     await scim.leave(north, ana);
     assert.deepEqual(await stateOf(ana), { ...agent, team: "South" });
+    const { rows } = await admin.call("audit", { actor: "provisioning" });
+    const [moved] = rows[0].changes.list;
+    assert.deepEqual([moved.id, moved.field, moved.old !== moved.new], [ana.id, "team", true]);
 
     await scim.patch(`/Groups/${leads.id}`, { op: "replace", path: "displayName", value: `${prefix} Leads South` });
     assert.deepEqual((await stateOf(eva)).leads, ["South"]);

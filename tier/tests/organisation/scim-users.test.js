@@ -121,6 +121,7 @@ describe("provisioned users", () => {
     const requests = [
       ...patches.map((body) => ["PATCH", () => body]),
       ["PATCH", () => patchOf({ op: "Replace", value: { "emails[": 1, title: "Gone", [`${USER}:active`]: false } })],
+      ["PATCH", () => patchOf(replace("active", 0), title, replace("shoeSize", "42"))],
       ["PUT", (user) => ({ ...user, title: "Gone", active: false, displayName: 7, phoneNumbers: "17" })],
     ];
     for (const [method, bodyFor] of requests) {
