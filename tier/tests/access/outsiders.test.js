@@ -131,7 +131,10 @@ describe("outsiders", () => {
   }
 
   async function assertOnlyListed(people, table) {
-    const before = await firm.state();
+    // A conversation becomes idle by itself.
+    const state = async () =>
+      JSON.parse(JSON.stringify(await firm.state()), (name, value) => (name === "idle" ? null : value));
+    const before = await state();
     const line = (name, kinds) => `${name} [${kinds.join(", ")}]`;
     const linesOf = ({ names, shows = [] }) => names.map((name) => line(name, shows));
     const [listed, required] = [table.flatMap(linesOf), table.filter((row) => !row.mayBeEmpty).flatMap(linesOf)];
@@ -139,7 +142,7 @@ describe("outsiders", () => {
     const missingIn = (lines, others) => lines.filter((one) => !others.includes(one)).join("; ");
     const [unlisted, gone] = [missingIn(found, listed), missingIn(required, found)];
     assert.ok(!unlisted && !gone, `withhold these, or list them with a reason: ${unlisted}\nno longer found: ${gone}`);
-    assert.deepEqual(await firm.state(), before);
+    assert.deepEqual(await state(), before);
   }
 
   it("a person without a role gets only her own account, also of a conversation that has mentioned her", async () => {
