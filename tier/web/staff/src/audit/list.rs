@@ -41,6 +41,7 @@ pub(super) async fn page(caller: &Caller, filter: Filter) -> Result<AuditPage> {
     let mut ids: BTreeSet<&str> = actor_ids(&rows);
     for row in &rows {
         ids.extend(row.subject.split(SEPARATOR));
+        ids.extend(row.changes.list.iter().filter(|one| one.kind == "person").map(|one| one.id.as_str()));
         row.changes
             .list
             .iter()
@@ -63,12 +64,22 @@ fn actor_id(entry: &Entry) -> &str {
     if entry.actor_id.is_empty() { &entry.actor } else { &entry.actor_id }
 }
 
-/// Programs of earlier releases look an actor up by e-mail address. They get a name where all these entries agree on it.
+/// Programs of earlier releases look people up by e-mail address. They get a name where these entries agree on its user.
 fn names_by_address(entries: &[Entry], names: &BTreeMap<String, String>) -> Vec<(String, String)> {
-    let is_certain =
-        |one: &&Entry| entries.iter().all(|other| other.actor != one.actor || other.actor_id == one.actor_id);
-    let name = |entry: &Entry| Some((entry.actor.clone(), names.get(&entry.actor_id)?.clone()));
-    entries.iter().filter(is_certain).filter_map(name).collect()
+    let mut holders: BTreeMap<&str, BTreeSet<&String>> = BTreeMap::new();
+    for entry in entries {
+        holders.entry(&entry.actor).or_default().insert(&entry.actor_id);
+        for change in entry.changes.list.iter().filter(|one| one.kind == "person" && one.field == "email") {
+            for address in [&change.old, &change.new].into_iter().filter_map(Value::as_str) {
+                holders.entry(address).or_default().insert(&change.id);
+            }
+        }
+    }
+    holders.retain(|_, ids| ids.len() == 1);
+    let name = |(address, ids): (&str, BTreeSet<&String>)| {
+        Some((address.to_owned(), names.get(*ids.first()?)?.clone()))
+    };
+    holders.into_iter().filter_map(name).collect()
 }
 
 fn actor_ids(entries: &[Entry]) -> BTreeSet<&str> {
