@@ -71,7 +71,8 @@ describe("the audit log", () => {
     const team = await api.post("/teams", { name: "East" });
     const { name } = (await call("Admin/GetDomain")).settings;
     await (await own.app()).begin("Carla", "Hello");
-    const ticket = await until(async () => (await api.get("/cases")).data[0]);
+    await own.settle();
+    const [ticket] = (await api.get("/cases")).data;
     for (const [act, expected] of [
       [() => call("settings/save", { settings: { retention_days: 30 } }), ["retention_days", 0, 30]],
       [() => call("Admin/ChangeDomain", { settings: { name: "Shop" }, mask: ["name"] }), ["name", name, "Shop"]],
