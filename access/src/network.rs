@@ -14,9 +14,15 @@ impl Network {
         networks.iter().any(|network| network.0.contains(&address.to_canonical()))
     }
 
-    /// The address that limits count a request for: the last in `X-Forwarded-For` that a listed proxy has added.
+    /// The address that limits count a request for. In IPv6 it has only the first half of the client's.
     #[must_use]
     pub fn caller(proxies: &[Self], peer: IpAddr, headers: &hyper::HeaderMap) -> IpAddr {
+        site(Self::client(proxies, peer, headers))
+    }
+
+    /// The exact address of a request's client: the last in `X-Forwarded-For` that a listed proxy has added.
+    #[must_use]
+    pub fn client(proxies: &[Self], peer: IpAddr, headers: &hyper::HeaderMap) -> IpAddr {
         let lines = headers.get_all("x-forwarded-for").into_iter();
         let mut hops = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b',')).rev().map(hop);
         let mut address = peer;
@@ -25,7 +31,7 @@ impl Network {
         {
             address = before;
         }
-        site(address)
+        address.to_canonical()
     }
 }
 
@@ -71,5 +77,15 @@ mod tests {
             let found = Network::caller(&["10.0.0.0/8".parse().unwrap()], peer.parse().unwrap(), &headers);
             assert_eq!(found.to_string(), caller, "{peer} {forwarded}");
         }
+    }
+
+    #[test]
+    fn a_line_that_is_not_text_does_not_uncover_the_one_before_it() {
+        let mut headers = hyper::HeaderMap::new();
+        for line in [&b"2001:db8::7"[..], b"\xff, 2001:db8:1::9"] {
+            headers.append("x-forwarded-for", line.try_into().unwrap());
+        }
+        let found = Network::client(&["10.0.0.0/8".parse().unwrap()], "10.0.0.1".parse().unwrap(), &headers);
+        assert_eq!(found.to_string(), "2001:db8:1::9");
     }
 }

@@ -12,7 +12,7 @@ use messages::fair_pool::{Pool, Shares};
 use messages::staff::users::User;
 use serde::de::DeserializeOwned;
 use std::convert::Infallible;
-use std::net::{IpAddr, SocketAddr};
+use std::net::IpAddr;
 use std::sync::Arc;
 
 /// Large bodies that are parsed at once. Each is in memory up to four times meanwhile.
@@ -106,18 +106,7 @@ impl Request {
 
     /// The client's exact address. [`Self::client`] has only the first half of one in IPv6.
     pub fn address(&self) -> IpAddr {
-        let site = Network::caller(&self.tier.config.proxies, self.peer.address.ip(), &self.head.headers);
-        if site.is_ipv4() {
-            return site;
-        }
-        let hops: Vec<&str> =
-            self.headers("x-forwarded-for").flat_map(|line| line.split(',')).map(str::trim).collect();
-        let read = |hop: &&str| {
-            hop.parse().or_else(|_| hop.parse().map(|with_port: SocketAddr| with_port.ip())).ok()
-        };
-        let mut nearest_first =
-            std::iter::once(self.peer.address.ip()).chain(hops.iter().rev().map_while(read));
-        nearest_first.find(|address| !Network::any_has(&self.tier.config.proxies, *address)).unwrap_or(site)
+        Network::client(&self.tier.config.proxies, self.peer.address.ip(), &self.head.headers)
     }
 
     pub fn source(&self) -> Source {
