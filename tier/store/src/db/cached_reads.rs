@@ -11,7 +11,7 @@ use std::sync::Arc;
 use tokio::time::Instant;
 
 /// A row whose columns do not matter.
-struct AnyRow;
+pub(crate) struct AnyRow;
 
 impl FromRow for AnyRow {
     fn from_row(_: &mut Row) -> Result<Self> {

@@ -4,6 +4,7 @@ mod cached_reads;
 mod replay;
 pub(crate) mod work;
 
+pub(crate) use cached_reads::AnyRow;
 pub use cached_reads::CachedReads;
 pub use replay::Replay;
 

@@ -4,6 +4,7 @@ mod list_gate;
 mod recovery;
 
 use crate::cache::Doubt;
+use crate::db::AnyRow;
 use crate::encryption::{self, Key};
 use crate::keys::Keys;
 use crate::master_key::{self, CHECK};
@@ -12,7 +13,7 @@ use crate::schema::{Schema, indexes};
 use crate::signals::{DirectSignals, GAP, LEAVING, Signals, Subscription, Topic};
 use crate::sql::history::{History, Watcher};
 use crate::sql::last_commits;
-use crate::sql::{Database, Dialect, Purpose, Statement, Value, citus};
+use crate::sql::{Database, Dialect, FromRow, Purpose, Statement, Value, citus};
 use crate::transaction::{Shared, batch};
 use crate::{Bucket, Clock, Db, Error, Location, Replay, Result, Tx, Write, copy};
 use recovery::Recovery;
@@ -292,24 +293,28 @@ impl Store {
         tx.commit().await
     }
 
-    /// Runs a write that has [`Write::returning`] by itself, in one round trip. True if it has changed a row. Its table
-    /// must not be a cached one.
+    /// As [`Self::apply_returning`]. True if it has changed a row.
     pub async fn apply_if(&self, write: Write) -> Result<bool> {
-        let has_written = match self.dialect {
+        Ok(self.apply_returning::<AnyRow>(write).await?.is_some())
+    }
+
+    /// Runs a write that has [`Write::returning`] by itself, in one round trip. Its table must not be a cached one.
+    pub async fn apply_returning<T: FromRow>(&self, write: Write) -> Result<Option<T>> {
+        let row = match self.dialect {
             Dialect::Sqlite => {
                 let tx = self.begin().await?;
-                let has_written = write.any(&tx).await?;
-                tx.commit().await.map(|()| has_written)?
+                let row = write.one(&tx).await?;
+                tx.commit().await.map(|()| row)?
             }
             Dialect::Postgres => {
                 let Statement { sql, parameters } = write.into_statement()?;
-                self.any(&sql, parameters).await?
+                self.one(&sql, parameters).await?
             }
         };
-        if has_written {
+        if row.is_some() {
             self.shared.note_commit();
         }
-        Ok(has_written)
+        Ok(row)
     }
 
     /// As [`Self::apply_if`], but on PostgreSQL it does not queue behind the instance's other work.

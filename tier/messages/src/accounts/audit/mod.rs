@@ -38,7 +38,7 @@ impl Actor {
         Self { account, id, email, client: client.to_string() }
     }
 
-    /// Whoever runs a command on the store.
+    /// The operator, who runs a command on the store.
     #[must_use]
     pub fn operator(account: &str) -> Self {
         Self::without_user(account, "command line")
@@ -115,27 +115,22 @@ impl Entry {
 /// Logs an action that is about to be performed, and returns the entry's id.
 pub async fn begin(store: &Store, actor: &Actor, action: &str, subject: &str) -> Result<String> {
     let entry = Entry::new(store, actor, action, subject);
-    store.apply(Write::insert_record(&entry)).await?;
+    store.apply_if(Write::insert_record(&entry).returning("id")).await?;
     Ok(entry.id)
 }
 
 /// Adds the outcome: `OK`, or the reason of a refusal.
 pub async fn finish(store: &Store, id: &str, outcome: &str, changes: &Changes) -> Result {
-    let sql = format!(
-        "UPDATE audit SET outcome = $2, changes = $3 WHERE id = $1 RETURNING {}",
-        Entry::columns("audit")
-    );
-    let tx = store.begin().await?;
-    let entry: Option<Entry> = tx.one(&sql, args![id, outcome, Json(changes)]).await?;
-    tx.commit().await?;
+    let update = Write::update("audit", values![id], values![outcome, changes = Json(changes)]);
+    let entry = store.apply_returning(update.returning(&Entry::columns("audit"))).await?;
     entry.iter().for_each(Entry::write_line);
     Ok(())
 }
 
-/// Whether one of a user's latest entries has this action and subject, and was made after a time.
+/// Whether a user has an entry with this action and subject that was made after a recent time.
 pub async fn has_since(db: &Db, user: &User, action: &str, subject: &str, since: i64) -> Result<bool> {
-    let sql = "SELECT id FROM (SELECT * FROM audit WHERE account = $1 AND actor_id = $2 ORDER BY id DESC LIMIT 20) latest
-        WHERE action = $3 AND subject = $4 AND made_at > $5 LIMIT 1";
+    let sql = "SELECT id FROM audit
+        WHERE account = $1 AND actor_id = $2 AND action = $3 AND subject = $4 AND made_at > $5 LIMIT 1";
     db.any(sql, args![user.account, user.id, action, subject, since]).await
 }
 
