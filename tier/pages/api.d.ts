@@ -1333,7 +1333,7 @@ before: string,
  */
 actor_id: string,
 /**
- * The e-mail address that the user had at the time.
+ * The e-mail address that the user had at the time, or a key's id. It also finds the entries of earlier releases.
  */
 actor: string,
 /**
@@ -10185,7 +10185,7 @@ type SessionEnds = { user: string,
  */
 idle_at: number | null,
 /**
- * The end whatever the user does.
+ * The end even if the user stays active.
  */
 last_at: number, };
 

@@ -20,7 +20,7 @@ async function loadActors() {
   const [users, keys] = await Promise.all([call("users"), has("api_keys.manage") ? call("api-keys") : []]);
   return [
     ...users.map(({ name, id, email }) => ({ name, detail: email, filter: { actor_id: id } })),
-    ...keys.map(({ name, id }) => ({ name, detail: t("api_key"), filter: { actor_id: id } })),
+    ...keys.map(({ name, id }) => ({ name, detail: t("api_key"), filter: { actor: id } })),
   ];
 }
 

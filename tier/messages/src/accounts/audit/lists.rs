@@ -20,7 +20,7 @@ pub struct Filter {
     pub before: String,
     /// The id of the user or key that acted.
     pub actor_id: String,
-    /// The e-mail address that the user had at the time.
+    /// The e-mail address that the user had at the time, or a key's id. It also finds the entries of earlier releases.
     pub actor: String,
     /// Selects only sign-ins, or everything except sign-ins.
     pub sign_ins: Option<bool>,
@@ -36,12 +36,8 @@ pub struct Filter {
 pub async fn page(db: &Db, account: &str, filter: &Filter) -> Result<Vec<Entry>> {
     let mut select = Statement::default();
     select.push(&format!("SELECT {} FROM audit WHERE account = ?", Entry::columns("audit")), args![account]);
-    select.filter("id < ?", &filter.before);
     select.filter("actor = ?", &filter.actor);
-    if !filter.actor_id.is_empty() {
-        // Earlier releases have stored a key's id in place of an address.
-        select.push("AND ? IN (actor_id, actor)", args![filter.actor_id]);
-    }
+    select.filter("actor_id = ?", &filter.actor_id);
     if let Some(is_wanted) = filter.sign_ins {
         let not = if is_wanted { "" } else { "NOT" };
         select.push(&format!("AND {not} (action LIKE 'sign-in/%' OR action = 'me/end-session')"), args![]);
@@ -51,7 +47,15 @@ pub async fn page(db: &Db, account: &str, filter: &Filter) -> Result<Vec<Entry>>
     }
     let period = args![filter.from.unwrap_or(0), filter.until.unwrap_or(i64::MAX)];
     select.push("AND made_at >= ? AND made_at < ?", period);
-    db.all(&format!("{} ORDER BY id DESC LIMIT {PAGE}", select.sql), select.parameters).await
+    // Each order is that of an index. The one by e-mail address has no time, and the ids follow the time closely.
+    let order = if filter.actor.is_empty() {
+        select.filter("(made_at, id) < ((SELECT made_at FROM audit WHERE id = ?), ?)", &filter.before);
+        "made_at DESC, id DESC"
+    } else {
+        select.filter("id < ?", &filter.before);
+        "id DESC"
+    };
+    db.all(&format!("{} ORDER BY {order} LIMIT {PAGE}", select.sql), select.parameters).await
 }
 
 /// An account's complete entries after a position, in the order of their positions.
