@@ -112,12 +112,9 @@ pub(super) async fn forward(caller: &Caller, name: &str, mut input: Input) -> Re
             .await?;
     }
     if method == "ChangeDomain" {
-        caller.note_change(
-            Target::settings("routing"),
-            &former,
-            &stored_settings(caller, &cluster, method, &input).await?,
-        );
         directory::sync_domains(&caller.tier, &caller.user.account).await?;
+        let stored = stored_settings(caller, &cluster, method, &input).await?;
+        caller.note_change(Target::settings("routing"), &former, &stored);
     }
     Ok(web_base::http::reply(&answer))
 }
