@@ -29,7 +29,7 @@ describe("the audit log", () => {
   const values = ({ changes }) => changes.list.map(({ field, old, new: value }) => [field, old, value]);
   const lastValues = async () => values((await entries())[0]);
 
-  it("an entry stays with the person who acted, whatever happens to the address", async () => {
+  it("an entry stays with the person who acted, when the address changes or passes on", async () => {
     const [scim, email] = [await identityProvider(account.web, firm.admin), `${randomUUID()}@example.com`];
     const signedIn = async (name) => {
       const { id } = await firm.admin.call("users/save", {

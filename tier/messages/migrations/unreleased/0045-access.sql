@@ -12,4 +12,4 @@ ALTER TABLE report_key ADD COLUMN networks TEXT NOT NULL DEFAULT '[]';
 
 ALTER TABLE session ADD COLUMN client TEXT NOT NULL DEFAULT ''; -- the IP address of the sign-in
 ALTER TABLE session ADD COLUMN active_at BIGINT NOT NULL DEFAULT 0; -- kept up only while the account limits idle time
-ALTER TABLE session ADD COLUMN kept_until BIGINT NOT NULL DEFAULT 0; -- it lasts until then, whatever the limits say
+ALTER TABLE session ADD COLUMN kept_until BIGINT NOT NULL DEFAULT 0; -- it lasts until then, even beyond the limits

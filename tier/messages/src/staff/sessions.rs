@@ -37,7 +37,7 @@ record! {
     pub struct Times {
         pub created_at: i64,
         pub active_at: i64,
-        /// It lasts until then, whatever the limits say.
+        /// It lasts until then, even beyond the limits.
         pub kept_until: i64,
     }
 }
@@ -49,7 +49,7 @@ impl Times {
         limits.idle_minutes.map(|minutes| (self.active_at + minutes * MINUTE_MS).max(self.kept_until))
     }
 
-    /// The end of the session whatever its user does.
+    /// The end of the session even if its user stays active.
     #[must_use]
     pub fn last_end(self, limits: &SignInLimits) -> i64 {
         (self.created_at + limits.longest_hours * HOUR_MS).max(self.kept_until)

@@ -1,4 +1,4 @@
-// The identity provider's requests to deactivate somebody that were refused, in whole or in part.
+// The identity provider's requests to deactivate a user that were refused, in whole or in part.
 
 import { h } from "../../lib/dom.js";
 import { moment, t, word } from "../../lib/text.js";

@@ -10,7 +10,7 @@ answers! {
         user: String,
         /// The end if the user does nothing more. It is absent if the account does not limit idle time.
         idle_at: Option<i64>,
-        /// The end whatever the user does.
+        /// The end even if the user stays active.
         last_at: i64,
     }
 

@@ -49,7 +49,7 @@ answers! {
     }
 }
 
-/// Each kind with the rights of which one shows it on its own screen. Whoever manages a person sees those without any.
+/// Each kind with the rights of which one shows it on its own screen. The person's managers see those without any.
 const KINDS: [(HoldingKind, &[Right]); 11] = [
     (HoldingKind::ApiKey, &[Right::ManageKeys]),
     (HoldingKind::ReportKey, &[Right::ManageKeys]),

@@ -1,7 +1,7 @@
-//! Makes sure that a request which deactivates or deletes a user shuts that user out, whatever else is wrong with it.
+//! Makes sure that a request which deactivates or deletes a user shuts that user out, even if the rest of it is wrong.
 //!
 //! Such a request is tried as it is, and then without its malformed parts. If that is refused too, the user is disabled
-//! and nothing else changes. Whatever was refused is reported.
+//! and nothing else changes. Each refusal is reported.
 
 use super::change::{self, Change, Verb};
 use super::failure::{Failure, Result};
