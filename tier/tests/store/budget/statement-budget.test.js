@@ -18,6 +18,8 @@ import { startModelServer, useModel } from "../../knowledge/model-server.js";
 const BUDGET = { statements: 15, transactions: 4 };
 /** A fifth of what release 6142e26c ran. */
 const IDLE_STATEMENTS_PER_S = 10;
+/** The change of a team, with its old and new values in the audit log. */
+const AUDITED_CHANGE_STATEMENTS = 14;
 /** By then, conversations end as often as they start. */
 const WARM_UP_MESSAGES = 200;
 const COUNTED_MESSAGES = 600;
@@ -56,6 +58,15 @@ const enableMessageSearch = (database) =>
     "INSERT INTO generation (name, number) VALUES ('account', 1) ON CONFLICT (name) DO UPDATE SET number = generation.number + 1",
   );
 
+/** The statements for each request, beyond those that an idle instance may run meanwhile. */
+async function costOfEach(test, counts, request) {
+  const [before, began] = [counts.statements, performance.now()];
+  await eachOf(Array.from({ length: COUNTED_REQUESTS }), (_, number) => request(number));
+  const [statements, seconds] = [counts.statements - before, (performance.now() - began) / 1_000];
+  test.diagnostic(`${statements} statements during ${COUNTED_REQUESTS} requests in ${seconds.toFixed(1)} s`);
+  return (statements - seconds * IDLE_STATEMENTS_PER_S) / COUNTED_REQUESTS;
+}
+
 describe("the statement budget", needsPostgres, () => {
   afterEach(cleanUp);
 
@@ -86,20 +97,28 @@ describe("the statement budget", needsPostgres, () => {
     await until(async () => (await database.sql("SELECT COUNT(*) FROM configuration_due")) === "0");
     await settle(web);
 
-    /** The statements for each request, beyond those that an idle instance may run meanwhile. */
-    async function costOf(request) {
-      const [before, began] = [counts.statements, performance.now()];
-      await eachOf(Array.from({ length: COUNTED_REQUESTS }), (_, number) => request(number));
-      const [statements, seconds] = [counts.statements - before, (performance.now() - began) / 1_000];
-      test.diagnostic(`${statements} statements during ${COUNTED_REQUESTS} requests in ${seconds.toFixed(1)} s`);
-      return (statements - seconds * IDLE_STATEMENTS_PER_S) / COUNTED_REQUESTS;
-    }
+    const costOf = (request) => costOfEach(test, counts, request);
     assert.ok((await costOf(() => firm.admin.call("templates"))) > 0.8, "a single query must be noticed");
     const cost = await costOf(async (number) => {
       const { articles, templates } = await suggest(`${QUESTION} ${number}`);
       assert.deepEqual([articles.length, templates.length], [1, 1]);
     });
     assert.ok(cost < 0.1, `${cost} statements a suggestion`);
+  });
+
+  it("holds for a request and an audited change, within limits on time and networks", async (test) => {
+    const { counts, web, link } = await countedServer();
+    const { call } = (await company(await setUp(web, link))).admin;
+    await call("sign-in-limits/save", { idle_minutes: 15, longest_hours: 8, networks: ["127.0.0.1"] });
+    const { id } = await call("teams/save", { team: { name: "North" } });
+    for (const [request, most] of [
+      [() => call("templates"), 1],
+      [(number) => call("teams/save", { team: { id, name: `North ${number}` } }), AUDITED_CHANGE_STATEMENTS],
+    ]) {
+      await settle(web);
+      const cost = await costOfEach(test, counts, request);
+      assert.ok(Math.round(cost) <= most, `${cost} statements: ${request}`);
+    }
   });
 
   it("holds for a message at light load", async (test) => {
