@@ -131,6 +131,9 @@ describe("provisioned users", () => {
       assert.deepEqual([status, body.active, body.title, body.displayName], [200, false, "Gone", "Ana"], about);
       assert.equal((await userOf(admin, user)).disabled, true, about);
       assert.deepEqual(await outcomesOf(admin, user), ["scim/change-user INVALID"], about);
+      const log = await admin.call("audit");
+      assert.equal((await scim.send(method, `/Users/${user.id}`, bodyFor(user))).status, 200);
+      assert.deepEqual(await admin.call("audit"), log, `repeating ${about}`);
     }
   });
 

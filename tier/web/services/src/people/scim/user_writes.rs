@@ -61,6 +61,7 @@ pub(super) async fn update(
     let mut tx = resources.caller.store().begin().await?;
     let ((former, mut record), was_refused) = scim_users::lock(&tx, resources.account(), id).await?;
     let present = user_attributes(&former, &record);
+    let is_lenient = matches!(attempt, Attempt::Lenient(_));
     let change = match attempt {
         Attempt::Strict(change) => change,
         Attempt::Lenient(change) => change.without_malformed(ResourceType::User.root(), &present),
@@ -77,11 +78,12 @@ pub(super) async fn update(
     if record.is_name_made_up {
         names::follow_parts(&mut attributes, &present);
     }
+    let is_repeated = is_lenient && was_refused && former.disabled && attributes == present;
     let (former_ids, ids) = (provider_ids(&present), provider_ids(&attributes));
     let user = save(resources, &mut tx, &former, &record, attributes).await?;
     let mut changes = Changes::of_user(&former, &user);
     changes.compare(Target::user(&user), former_ids, ids);
-    if was_refused && (user.disabled || active.is_some()) {
+    if was_refused && !is_lenient && (user.disabled || active.is_some()) {
         refused_deactivations::clear(&tx, &user.account, id).await?;
     }
     let action = match (former.disabled, user.disabled) {
@@ -89,7 +91,9 @@ pub(super) async fn update(
         (true, false) => "scim/reactivate-user",
         _ => "scim/change-user",
     };
-    change::record_changes(resources, &tx, action, id, changes).await?;
+    if !is_repeated {
+        change::record_changes(resources, &tx, action, id, changes).await?;
+    }
     if record.staff.is_empty() {
         note_first_record(&tx, &user).await?;
     }
