@@ -349,6 +349,7 @@ export const staff = {
   "refusal.TOUCHPOINT_IN_USE": "Still in use",
   "refusal.TOO_MANY": "Too many attempts",
   "refusal.UNAVAILABLE": "No response",
+  "refusal.OUTCOME_UNKNOWN": "No response",
   "audit_action.cases/bulk/start": "Changed all cases of a list",
   "audit_action.cases/bulk/remove": "Stopped or dismissed a change of many cases",
   "audit_action.cases/set-successor": "Chose where a queue’s cases go",

@@ -351,6 +351,7 @@ export const staff = {
   "refusal.TOUCHPOINT_IN_USE": "Aún en uso",
   "refusal.TOO_MANY": "Demasiados intentos",
   "refusal.UNAVAILABLE": "Sin respuesta",
+  "refusal.OUTCOME_UNKNOWN": "Sin respuesta",
   "audit_action.cases/bulk/start": "Cambió todos los casos de una lista",
   "audit_action.cases/bulk/remove": "Detuvo o descartó un cambio de muchos casos",
   "audit_action.cases/set-successor": "Eligió adónde van los casos de una cola",
