@@ -404,6 +404,19 @@ describe("people", () => {
     await see(page.getByRole("log"), "Hello");
     await page.goBack();
 
+    const key = await firm.admin.call("report-keys/create", { name: "Leaked" });
+    await firm.admin.call("report-keys/revoke", { id: key.id });
+    await fill(page, { "Entry type": "All except sign-ins" });
+    await row(page, /Leaked/)
+      .first()
+      .waitFor();
+    await press(page, "By person");
+    await page.getByRole("dialog").waitFor();
+    await page.keyboard.type("leak");
+    await see(page.getByRole("dialog"), "Leaked");
+    await page.keyboard.press("Escape");
+    await fill(page, { "Entry type": "All entries" });
+
     await press(page, "By person");
     await page.getByRole("dialog").waitFor();
     await page.keyboard.type("bea audit\n");

@@ -14,10 +14,20 @@ import { actor, result, target } from "./cells.js";
 
 /** @type {Record<string, Partial<Api.AuditRequest>>} */
 const KINDS = { "": {}, sign_ins: { sign_ins: true }, acts: { sign_ins: false }, refusals: { is_refused: true } };
+const KEY_KINDS = ["api_key", "report_key"];
 
-/** @returns {Promise<Actor[]>} */
-async function loadActors() {
-  const [users, keys] = await Promise.all([call("users"), has("api_keys.manage") ? call("api-keys") : []]);
+/** Revoked keys are in no other list. @param {Api.AuditPage} page */
+function keysIn({ rows, names }) {
+  const acting = rows.filter(({ actor, actor_id }) => actor === actor_id).map(({ actor }) => actor);
+  const changed = rows.flatMap(({ changes }) => changes.list).filter(({ kind }) => KEY_KINDS.includes(kind));
+  const ids = new Set([...acting, ...changed.map(({ id }) => id)]);
+  return [...ids].filter((id) => names[id]).map((id) => ({ id, name: names[id] }));
+}
+
+/** @param {Api.AuditPage} shown @returns {Promise<Actor[]>} */
+async function loadActors(shown) {
+  const [users, working] = await Promise.all([call("users"), has("api_keys.manage") ? call("api-keys") : []]);
+  const keys = [...working, ...keysIn(shown).filter((key) => !working.some(({ id }) => id === key.id))];
   return [
     ...users.map(({ name, id, email }) => ({ name, detail: email, filter: { actor_id: id } })),
     ...keys.map(({ name, id }) => ({ name, detail: t("api_key"), filter: { actor: id } })),
@@ -61,8 +71,9 @@ export async function audit(element) {
     return turn([]);
   }
 
-  async function choose() {
-    const actors = loadActors();
+  /** @param {Api.AuditPage} shown */
+  async function choose(shown) {
+    const actors = loadActors(shown);
     const chosen = await pick(t("by_person"), async (search) => findActors(await actors, search));
     if (chosen) await filterBy(chosen);
   }
@@ -72,11 +83,12 @@ export async function audit(element) {
     const filter = { ...KINDS[kind.value], ...person?.filter, from: startOfDay(from), until: startOfDay(until, 1) };
     file.href = url("/api/download/audit-log", { filter: JSON.stringify(filter) });
     const own = ++turns;
-    const { rows, next, names } = await call("audit", { ...filter, before: trail.at(-1) });
+    const page = await call("audit", { ...filter, before: trail.at(-1) });
     if (own !== turns) return;
+    const { rows, next, names } = page;
     patch(
       who,
-      button(person?.name ?? t("by_person"), choose, { icon: "person", look: person && "active" }),
+      button(person?.name ?? t("by_person"), () => choose(page), { icon: "person", look: person && "active" }),
       person && iconButton("close", t("everybody"), () => filterBy(undefined)),
     );
     /** @type {Parameters<typeof table<Api.AuditEntry>>[2]} */
