@@ -412,9 +412,10 @@ describe("people", () => {
       .waitFor();
     await press(page, "By person");
     await page.getByRole("dialog").waitFor();
-    await page.keyboard.type("leak");
-    await see(page.getByRole("dialog"), "Leaked");
-    await page.keyboard.press("Escape");
+    await page.keyboard.type("leak\n");
+    await see(page, "Nothing matches.");
+    await page.getByRole("button", { name: "Leaked" }).waitFor();
+    await press(page, "Show all people");
     await fill(page, { "Entry type": "All entries" });
 
     await press(page, "By person");
