@@ -123,9 +123,7 @@ struct Follower {
 impl Follower {
     async fn run(mut self) {
         let _measured = self.tier.state::<ServiceLevels>().register(&self.domain);
-        let outcome = self.tier.stop.clone().run_until_cancelled(self.follow()).await;
-        // A stop gives up the leases, which can fail a commit that is under way.
-        if let Some(Err(problem)) = outcome.filter(|_| !self.tier.stop.is_cancelled()) {
+        if let Some(Err(problem)) = self.tier.stop.clone().run_until_cancelled(self.follow()).await {
             tracing::warn!(domain = self.domain, %problem, "stopped following events, and will resume");
             if !problem.is_transient() {
                 // The rest of the lease is the pause before the next attempt.
