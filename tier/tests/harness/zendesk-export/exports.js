@@ -1,6 +1,7 @@
 // The incremental exports, which alone have archived and deleted records. Only administrators may read them.
 
 import { Answer } from "../automations/mock-service.js";
+import { USER } from "./people.js";
 import { withIdentities, withTickets } from "./routes.js";
 import { now } from "./table.js";
 
@@ -65,6 +66,13 @@ export function exportRoutes(zendesk) {
     };
   }
 
+  /** Only the export says whether a deleted user is gone for good. */
+  function users(request, cursor) {
+    const page = either(request, "users", cursor);
+    const shown = (user) => (user.active ? user : { ...user, permanently_deleted: user.id === USER.erased });
+    return withIdentities(data, request, { ...page, users: page.users.map(shown) });
+  }
+
   const either = (request, name, cursor) => (cursor ? byCursor : byTime)(request, name);
   return [
     [
@@ -73,12 +81,7 @@ export function exportRoutes(zendesk) {
       "",
       (request, cursor) => withTickets(data, request, either(request, "tickets", cursor)),
     ],
-    [
-      "incremental/users(/cursor)?",
-      "admin",
-      "",
-      (request, cursor) => withIdentities(data, request, either(request, "users", cursor)),
-    ],
+    ["incremental/users(/cursor)?", "admin", "", users],
     [
       "incremental/organizations",
       "admin",

@@ -81,6 +81,7 @@ export function helpCentre(data) {
       outdated_locales: [],
       edited_at: times.updated_at,
       user_segment_id: null,
+      user_segment_ids: more?.user_segment_id ? [more.user_segment_id] : [],
       permission_group_id: 405_000_000_001,
       content_tag_ids: [],
       label_names: [],

@@ -6,7 +6,7 @@
 //   for (const id of zendesk.ticketIds()) zendesk.truth(id);
 //   zendesk.change.addComment(1001, { text: "One more thing." });
 //
-// Its servers stop with the test file.
+// Its servers stop with `cleanUp` of `../processes.js`.
 
 import { access } from "./access.js";
 import { account } from "./account.js";
@@ -43,7 +43,7 @@ import { totals, truth } from "./truth.js";
  * - `unknownSubdomain`: when set to true, every request is answered as for an account that does not exist.
  * - `seen`: `count`; `methods`, such as `{ GET: 90, POST: 1 }`; `paths`, counted with `N` for ids; `writes`, all but
  *   GETs and the token exchange; `limited`, the 429s; `early`, the requests that came before a Retry-After had
- *   passed; `faults`; and `requests`, the last 10,000.
+ *   passed (after 250 ms of grace); `faults`; and `requests`, the last 10,000.
  * - `fileHost`: `count`; `requests`, the last 10,000 with their `headers`; and `withCredentials`, those of all that
  *   had an Authorization, a cookie or a secret.
  * - `ticketIds()`: iterates over all ids. `idOf(kind)`: the first ticket of a kind in `kinds.js`.

@@ -34,6 +34,7 @@ function byCursor({ query, link }, name, list, isHelpCentre) {
   const next = last && link({ "page[before]": undefined, "page[after]": last });
   const helpCentreLinks = {
     first: link({ "page[before]": undefined, "page[after]": undefined }),
+    last: link({ "page[after]": undefined, "page[before]": cursorAt(list.length) }),
     ...(has_more && { next }),
   };
   return {

@@ -23,7 +23,12 @@ const SHARED_PHONE = "+34915550142";
 
 const NAMED = {
   admin: staff("Olivia Marsh", "olivia", { role: "admin", role_type: 4, custom_role_id: ROLE.admin, moderator: true }),
-  agent: staff("Tomás Vidal", "tomas", { alias: "Tom" }),
+  agent: staff("Tomás Vidal", "tomas", {
+    alias: "Tom",
+    last_login_at: "2024-03-01T08:00:00Z",
+    two_factor_auth_enabled: false,
+    details: "",
+  }),
   secondAgent: staff("Priya Nair", "priya", { default_group_id: GROUP.billing }),
   thirdAgent: staff("Jonas Keller", "jonas", { locale: "de", locale_id: 8 }),
   lightAgent: staff("Lena Fox", "lena", { role_type: 1, custom_role_id: ROLE.light, only_private_comments: true }),
@@ -39,8 +44,14 @@ const NAMED = {
   },
   caller: { name: "Caller +1 (415) 555-0134", email: null, phone: "+14155550134", shared_phone_number: false },
   unreachable: { name: "Visitor 48213", email: null },
-  deleted: { name: "Derek Stone", active: false },
-  erased: { name: "Permanently Deleted User", email: null, active: false, organization_id: null, user_fields: {} },
+  deleted: { name: "Derek Stone", email: null, active: false },
+  erased: {
+    name: "Permanently Deleted User",
+    email: null,
+    active: false,
+    organization_id: null,
+    user_fields: {},
+  },
   phoneOwner: { name: "Rosa Prieto", phone: SHARED_PHONE, shared_phone_number: false },
   phoneSharer: { name: "Luis Prieto", phone: SHARED_PHONE, shared_phone_number: true },
   japanese: { name: "山田 花子", locale: "ja", locale_id: 67 },

@@ -12,7 +12,13 @@ export function found(record) {
   return record;
 }
 
-const counted = ({ length }) => ({ count: { value: length, refreshed_at: iso(now()).replace("Z", "+00:00") } });
+/** While Zendesk counts a large account again, it gives 100,000 and no time. The stand-in does so above that number. */
+const counted = ({ length }) => ({
+  count: {
+    value: Math.min(length, 100_000),
+    refreshed_at: length > 100_000 ? null : iso(now()).replace("Z", "+00:00"),
+  },
+});
 const existing = (table, ids) => [...new Set(ids)].map((id) => table.find(id)).filter(Boolean);
 const isDescending = (query) => query.get("sort")?.startsWith("-") || query.get("sort_order") === "desc";
 

@@ -16,16 +16,19 @@ const IN_FLIGHT_MS = 250;
 
 /** A window of a rate limit. `take` gives the seconds to wait, or 0 if the request may pass. */
 function rateWindow(zendesk, name, seen) {
-  let [ends, used, refusedAt] = [0, 0, 0];
+  let [ends, used, refusedAt, retryAt] = [0, 0, 0, 0];
   const secondsLeft = () => Math.max(1, Math.ceil((ends - Date.now()) / 1000));
   return {
     secondsLeft,
     remaining: () => Math.max(0, zendesk.limits[name] - used),
     take() {
-      if (Date.now() >= ends) [ends, used, refusedAt] = [Date.now() + zendesk.limits.windowMs, 0, 0];
+      const time = Date.now();
+      if (time > refusedAt + IN_FLIGHT_MS && time < retryAt) seen.early++;
+      if (time >= ends) [ends, used] = [time + zendesk.limits.windowMs, 0];
       if (++used <= zendesk.limits[name]) return 0;
-      refusedAt ||= Date.now();
-      if (Date.now() - refusedAt > IN_FLIGHT_MS) seen.early++;
+      if (time >= retryAt) [refusedAt, retryAt] = [time, time + 1000 * secondsLeft()];
+      // Seconds are rounded up, so a later refusal can name an earlier moment than the first.
+      retryAt = Math.min(retryAt, time + 1000 * secondsLeft());
       seen.limited++;
       return secondsLeft();
     },

@@ -18,10 +18,12 @@ const TEAMS = [
 const COMMON_TAGS = ["billing", "delivery", "returns", "vip", "waiting"];
 const LETTERS = "0123456789DEGJKLMNPRVWXYZ";
 
-/** Zendesk's encoded id cannot be worked out from the ticket's number. */
+/** Zendesk's encoded id cannot be worked out from the ticket's number. Real ones have ten or eleven characters. */
 function encodedId(id) {
   const random = seeded(id);
-  const letters = Array.from({ length: 11 }, () => LETTERS[Math.floor(random() * LETTERS.length)]).join("");
+  const letters = Array.from({ length: id % 2 ? 11 : 10 }, () => LETTERS[Math.floor(random() * LETTERS.length)]).join(
+    "",
+  );
   return `${letters.slice(0, 6)}-${letters.slice(6)}`;
 }
 
@@ -77,7 +79,9 @@ export function tickets(data) {
     if (index % 10 === 7) tags.push(`batch_${index}`);
     if (kind.mergedInto) tags.push("closed_by_merge");
     const isMerged = kind.mergedInto || kind.mergedFrom;
-    const unrated = { score: index % 3 === 1 && status === "closed" ? "offered" : "unoffered" };
+    // An account has no rating at all on the tickets from before it asked for them.
+    const unrated =
+      index % 12 === 11 ? null : { score: index % 3 === 1 && status === "closed" ? "offered" : "unoffered" };
     const ticket = {
       url: data.link(`tickets/${id}`),
       id,
@@ -125,8 +129,9 @@ export function tickets(data) {
     };
     if (kind.scrubbed) {
       const emptied = fields.map((field) => ({ id: field.id, value: field.id === FIELD.order ? "X" : null }));
-      Object.assign(ticket, { subject: "SCRUBBED", raw_subject: "SCRUBBED", description: "SCRUBBED", tags: [] });
+      Object.assign(ticket, { subject: "SCRUBBED", raw_subject: "SCRUBBED", description: "X", tags: [] });
       Object.assign(ticket, { custom_fields: emptied, fields: emptied, via: via("api"), recipient: null });
+      Object.assign(ticket, { assignee_id: null, group_id: null, organization_id: null, satisfaction_rating: null });
     }
     return {
       kind: kind.name,

@@ -23,7 +23,7 @@ export function truth(data, ticketId) {
     },
   });
   const deleted = ticket.status === "deleted";
-  const { score, comment = null } = ticket.satisfaction_rating;
+  const { score, comment = null } = ticket.satisfaction_rating ?? {};
   return {
     id: ticket.id,
     kind,
