@@ -30,6 +30,10 @@ pub struct Body {
     #[serde(skip_serializing_if = "String::is_empty")]
     #[ts(as = "Option<String>", optional)]
     pub name: String,
+    /// The id of the user or the API key that wrote it, where that is known. Customers never get it.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(skip)]
+    pub author_id: String,
     /// An event's type, such as `joined`.
     #[serde(skip_serializing_if = "String::is_empty")]
     #[ts(as = "Option<String>", optional)]

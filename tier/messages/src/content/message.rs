@@ -86,6 +86,13 @@ impl Draft {
         self
     }
 
+    /// Sets the id of the user or the API key that writes it.
+    #[must_use]
+    pub fn with_author_id(mut self, id: &str) -> Self {
+        id.clone_into(&mut self.body.author_id);
+        self
+    }
+
     /// Marks a note as a model's summary.
     #[must_use]
     pub fn into_summary(mut self) -> Self {
@@ -111,7 +118,8 @@ impl Draft {
         {
             return vec![self];
         }
-        let Self { author, kind, sender_id, body: Body { name, text, files, .. }, parts, .. } = self;
+        let Self { author, kind, sender_id, body: Body { name, author_id, text, files, .. }, parts, .. } =
+            self;
         let texts = channels::split(&text, capabilities.part_max).into_iter();
         let texts = texts.map(|text| (Body { text: text.to_owned(), ..Body::default() }, None));
         let files = files.into_iter().zip(parts).map(|(file, Part { blob, .. })| {
@@ -123,7 +131,7 @@ impl Draft {
             author,
             kind,
             sender_id,
-            body: Body { name: name.clone(), ..body },
+            body: Body { name: name.clone(), author_id: author_id.clone(), ..body },
             parts: Vec::from_iter(part),
             replies_to: None,
         };
@@ -204,6 +212,7 @@ async fn insert_with(
         let body = key.encrypt_json(&place(&thread.id, number), &draft.body);
         let row = values![thread = thread.id, body].and(head.values());
         state.append(head, body);
+        state.note_late_message(&conversation.id);
         (number, Write::insert("message", row).within("thread").uncached())
     })
     .await?;
@@ -329,6 +338,9 @@ fn open_all(db: &Db, thread: &Thread, view: View<'_>, stored: Vec<StoredMessage>
         let is_of_call = body.transcript.is_some_and(|line| !line.is_voicemail);
         if is_of_call && matches!(view, View::WithoutTranscript(_)) {
             body.text.clear();
+        }
+        if matches!(view, View::Customer) {
+            body.author_id.clear();
         }
         let is_shown =
             |delivery: &Delivery| head.author == Author::Customer || delivery.state != State::Received;

@@ -229,11 +229,12 @@ async fn store_redacted(tx: &mut Tx, thread: &Thread, number: i64, mut body: Bod
 
 /// It keeps who wrote to whom, and when.
 fn emptied(
-    Body { name, event, about, envelope, written_at, marks, receipt_id, transcript, .. }: Body,
+    Body { name, author_id, event, about, envelope, written_at, marks, receipt_id, transcript, .. }: Body,
 ) -> Body {
     Body {
         text: BAR.to_owned(),
         name,
+        author_id,
         event,
         about,
         envelope,
@@ -270,11 +271,10 @@ fn without(mut body: Body, passage: &str) -> Result<Body> {
 async fn replace(tx: &mut Tx, thread: &Thread, number: i64, body: &Body) -> Result {
     let stored = Body { file: None, ..body.clone() };
     let encrypted = thread.key(tx)?.encrypt_json(&place(&thread.id, number), &stored);
-    tx.run(
-        "UPDATE message SET body = $3 WHERE thread = $1 AND number = $2",
-        args![thread.id, number, encrypted],
-    )
-    .await?;
+    let sql = "UPDATE message SET body = $3 WHERE thread = $1 AND number = $2 RETURNING conversation";
+    for conversation in tx.all(sql, args![thread.id, number, encrypted]).await? {
+        crate::change_feed::touch(tx, &conversation).await?;
+    }
     delivery_status::note_change(tx, thread, number).await
 }
 
