@@ -36,13 +36,13 @@ pub(crate) async fn quoted(tx: &Tx, thread: &Thread, domain: &str, text: &str) -
     }
     let customer = contacts::get(tx, &thread.contact).await?;
     for number in numbers {
-        let Some(case) = locking::numbered(tx, &customer.account, number).await? else { continue };
-        if case.domain == domain
-            && case.can_continue(tx.now())
-            && contacts::get(tx, &case.contact).await?.root == customer.root
-        {
-            tx.require_locks("a quoted case")?;
-            return Ok(Some(locking::lock(tx, &case.id).await?).filter(|case| case.can_continue(tx.now())));
+        for case in locking::meant_by(tx, &customer.account, domain, number).await? {
+            if case.can_continue(tx.now()) && contacts::get(tx, &case.contact).await?.root == customer.root {
+                tx.require_locks("a quoted case")?;
+                return Ok(
+                    Some(locking::lock(tx, &case.id).await?).filter(|case| case.can_continue(tx.now()))
+                );
+            }
         }
     }
     Ok(None)
@@ -51,9 +51,20 @@ pub(crate) async fn quoted(tx: &Tx, thread: &Thread, domain: &str, text: &str) -
 /// A case for a new conversation. It is not stored yet.
 pub(crate) async fn new_case(tx: &Tx, thread: &Thread, conversation: &Conversation) -> Result<Case> {
     let account = domains::get(tx, &conversation.domain).await?.account;
+    numbered_case(tx, thread, conversation, number_blocks::next(tx, Counter::Cases, &account).await?).await
+}
+
+/// The same with a number that is free.
+pub(crate) async fn numbered_case(
+    tx: &Tx,
+    thread: &Thread,
+    conversation: &Conversation,
+    number: i64,
+) -> Result<Case> {
+    let account = domains::get(tx, &conversation.domain).await?.account;
     let mut case = Case {
         id: CaseId::from(conversation.id.to_string()),
-        number: number_blocks::next(tx, Counter::Cases, &account).await?,
+        number,
         company: company_of(tx, &account, thread).await?,
         contact: conversation.contact.clone(),
         created_at: conversation.started_at,
@@ -110,7 +121,17 @@ pub(crate) async fn begin(
         case.is_waiting = start.is_some_and(|start| start.desk.is_none());
         return changes::save(tx, &mut case).await;
     }
-    let mut case = new_case(tx, thread, conversation).await?;
+    let case = new_case(tx, thread, conversation).await?;
+    begin_new(tx, case, conversation, start).await
+}
+
+/// Stores the new case of a new conversation, and triggers its rules.
+pub(crate) async fn begin_new(
+    tx: &mut Tx,
+    mut case: Case,
+    conversation: &Conversation,
+    start: Option<&Start>,
+) -> Result {
     if let Some(start) = start {
         predict_place(tx, &mut case, start).await?;
     }

@@ -42,7 +42,7 @@ pub async fn answer(tx: &mut Tx, id: &ConversationId, agent: &str, draft: Draft)
 /// Stores a reply that another system of the company gives in a live conversation, once, and returns its number. The
 /// conversation stays with its agent or in its queue. The caller has checked the right.
 pub async fn answer_for_company(tx: &mut Tx, id: &ConversationId, name: &str, draft: Draft) -> Result<i64> {
-    let mut draft = draft.by(Author::Agent, name);
+    let draft = draft.by(Author::Agent, name);
     let (thread, conversation) = conversation::lock(tx, id).await?;
     if let Some(number) = message::repeated(tx, &thread, &draft).await? {
         return Ok(number);
@@ -50,11 +50,23 @@ pub async fn answer_for_company(tx: &mut Tx, id: &ConversationId, name: &str, dr
     if !thread.is_open_for(id) {
         return Err(refusals::ended());
     }
+    add_company_reply(tx, &thread, &conversation, name, draft).await
+}
+
+/// Stores such a reply in a locked thread, also if its conversation has ended.
+pub(crate) async fn add_company_reply(
+    tx: &mut Tx,
+    thread: &Thread,
+    conversation: &Conversation,
+    name: &str,
+    draft: Draft,
+) -> Result<i64> {
+    let mut draft = draft.by(Author::Agent, name);
     let connector = touchpoint_configs::connector(tx, &thread.touchpoint).await?;
     if connector.is_some_and(|connector| connector.capabilities.has_letters) {
-        draft.body.envelope = Some(closing_message::envelope_of_person(tx, &thread, &conversation).await?);
+        draft.body.envelope = Some(closing_message::envelope_of_person(tx, thread, conversation).await?);
     }
-    add_reply(tx, &thread, &conversation, draft).await
+    add_reply(tx, thread, conversation, draft).await
 }
 
 /// Stores a person's reply in a locked thread, and returns its number. The caller has checked the author's right.

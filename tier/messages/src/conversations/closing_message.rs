@@ -6,7 +6,7 @@ use crate::conversations::conversation::{Author, Conversation};
 use crate::conversations::threads::{Details, Thread};
 use crate::delivery::{email_replies, reply_restrictions};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{Db, Result, Tx};
+use crate::{Db, Error, Result, Tx};
 use channels::incoming::Envelope;
 
 /// What an automatic text is for.
@@ -78,6 +78,12 @@ pub(crate) async fn envelope_of_person(
     conversation: &Conversation,
 ) -> Result<Envelope> {
     let Details { subject, reply_to, copies, .. } = conversation.details(db, thread)?;
+    if reply_to.is_empty() {
+        return Err(Error::conflict(wording!(
+            "no_customer_email",
+            "this case has no e-mail address of its customer: write a note, or reach the customer in another way"
+        )));
+    }
     let new = Envelope { id: email_replies::new_id(), subject, to: vec![reply_to], ..Envelope::default() };
     Ok(Envelope { cc: copies, ..reply_envelope(db, thread, conversation).await?.unwrap_or(new) })
 }

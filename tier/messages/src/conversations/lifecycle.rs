@@ -2,6 +2,7 @@
 
 use crate::automations::trigger_event::{Event, TriggerEvent};
 use crate::automations::triggers;
+use crate::cases::content::{self, Content};
 use crate::cases::row::Case;
 use crate::cases::state::State;
 use crate::cases::{changes, locking, returning, tracking};
@@ -40,6 +41,31 @@ pub(crate) async fn begin(
     }
     let start = plain_start(tx, config, thread, former)?;
     tracking::begin(tx, thread, &mut conversation, case, (!has_flow).then_some(&start)).await?;
+    fire_started(tx, &conversation, &start).await?;
+    if !runs::begin(tx, config, thread, &mut conversation).await? {
+        outbox::push_start(tx, &conversation, start).await?;
+    }
+    Ok(conversation)
+}
+
+/// Starts the first conversation of a new thread. Its case has a priority and fields before any rule or flow sees it.
+pub(crate) async fn begin_case(
+    tx: &mut Tx,
+    config: &TouchpointConfig,
+    thread: &mut Thread,
+    priority: Option<u8>,
+    content: Content,
+) -> Result<Conversation> {
+    let mut conversation = insert(tx, config, thread, Origin::Inbound).await?;
+    // After a flow has routed it, it gets this priority at its first wait.
+    conversation.given_priority = priority.map(i64::from);
+    conversation.save(tx).await?;
+    let mut start = plain_start(tx, config, thread, None)?;
+    start.route.priority = priority.or(start.route.priority);
+    let mut case = tracking::new_case(tx, thread, &conversation).await?;
+    case.priority = conversation.given_priority.unwrap_or_default();
+    content::write(tx, &mut case, content).await?;
+    tracking::begin_new(tx, case, &conversation, config.settings.flow.is_empty().then_some(&start)).await?;
     fire_started(tx, &conversation, &start).await?;
     if !runs::begin(tx, config, thread, &mut conversation).await? {
         outbox::push_start(tx, &conversation, start).await?;
