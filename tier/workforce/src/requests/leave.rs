@@ -3,6 +3,7 @@
 use super::leave_dates::LeaveDates;
 use super::{Decision, State, limits};
 use crate::forecasts::calendar::Workspace;
+use crate::schedules::people::Member;
 use crate::schedules::{self, changes};
 use messages::sql::Value;
 use messages::staff::request_texts::RequestTexts;
@@ -81,6 +82,36 @@ pub async fn get(db: &Db, agent: &str, id: &str) -> Result<Leave> {
 pub async fn during(db: &Db, agent: &str, span: Range<i64>) -> Result<Vec<Leave>> {
     let condition = "agent = $1 AND ends_at > $2 AND starts_at < $3 AND state IN ('pending', 'approved') ORDER BY starts_at";
     select(db, condition, args![agent, span.start, span.end]).await
+}
+
+/// The leave that a page is taken from.
+#[derive(Debug, Clone)]
+pub struct Listing<'a> {
+    /// The people whose approved and pending leave is listed, as in a schedule.
+    pub visible: &'a [Member],
+    /// Those whose declined and cancelled leave is listed too, as for their planner.
+    pub managed: &'a [Member],
+    /// The period that the leave overlaps.
+    pub period: Range<i64>,
+    /// The last id of the previous page; optional.
+    pub after: &'a str,
+    /// The most rows.
+    pub limit: usize,
+}
+
+/// A page of leave, ordered by id.
+pub async fn page(db: &Db, domain: &str, listing: Listing<'_>) -> Result<Vec<Leave>> {
+    let Listing { visible, managed, period, after, limit } = listing;
+    let condition = format!(
+        "domain = $1 AND ends_at > $2 AND starts_at < $3 AND id > $4
+        AND (state IN ('pending', 'approved') AND agent {} OR state IN ('declined', 'cancelled') AND agent {})
+        ORDER BY id LIMIT {limit}",
+        db.dialect.is_in("$5"),
+        db.dialect.is_in("$6")
+    );
+    let [visible, managed] =
+        [visible, managed].map(|members| Value::array(members.iter().map(|member| &member.agent)));
+    select(db, &condition, args![domain, period.start, period.end, after, visible, managed]).await
 }
 
 /// The agents whose approved leave overlaps a period.

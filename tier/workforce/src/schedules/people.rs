@@ -76,6 +76,11 @@ pub async fn list(db: &Db, domain: &str) -> Result<Vec<Member>> {
     db.all(&sql, args![domain]).await
 }
 
+/// A domain's people in no order, with those who have been disabled or deleted.
+pub async fn list_with_former(db: &Db, domain: &str) -> Result<Vec<Member>> {
+    db.all(SELECT, args![domain]).await
+}
+
 /// An area's people by name.
 pub async fn of_area(db: &Db, domain: &str, area: &Area) -> Result<Vec<Member>> {
     let mut members = list(db, domain).await?;

@@ -1,5 +1,6 @@
 //! The shifts that agents see.
 
+use super::people::Member;
 use super::{AGENTS_AT_ONCE, insert_rows, weeks};
 use crate::adherence;
 use crate::forecasts::calendar::{Week, Workspace};
@@ -65,6 +66,26 @@ pub async fn of_domain(db: &Db, domain: &str, range: Range<i64>) -> Result<Vec<P
         "{SELECT} WHERE domain = $1 AND starts_at > $2 AND ends_at > $3 AND starts_at < $4 ORDER BY starts_at"
     );
     db.all(&sql, args![domain, range.start.saturating_sub(SHIFT_MS_MAX), range.start, range.end]).await
+}
+
+/// A page of some people's shifts that start in a range. They are ordered by their start and their agent, and follow the
+/// position `after`.
+pub async fn page(
+    db: &Db,
+    domain: &str,
+    members: &[Member],
+    range: Range<i64>,
+    (after_start, after_agent): (i64, String),
+    limit: usize,
+) -> Result<Vec<PublishedShift>> {
+    let sql = format!(
+        "{SELECT} WHERE domain = $1 AND agent {} AND starts_at >= $3 AND starts_at < $4 AND (starts_at > $5 OR agent > $6)
+        ORDER BY starts_at, agent LIMIT {limit}",
+        db.dialect.is_in("$2")
+    );
+    let agents = Value::array(members.iter().map(|member| &member.agent));
+    db.all(&sql, args![domain, agents, range.start.max(after_start), range.end, after_start, after_agent])
+        .await
 }
 
 /// Some agents' shifts that start in a week.
