@@ -1,6 +1,8 @@
 // The REST API as its OpenAPI file describes it. Generated clients have the names of its operations and schemas.
 
-const nameOf = (reference) => reference.split("/").at(-1);
+/** The one schema that was renamed, because OpenAPI Generator's clients have a class with its released name. */
+const releasedName = (name) => (name === "WorkspaceConfiguration" ? "Configuration" : name);
+const nameOf = (reference) => releasedName(reference.split("/").at(-1));
 
 /** Notes a schema's types, choices and fields. A field of an answer must stay present, and one of a request optional. */
 function noteSchema(facts, place, schema, isRequest) {
@@ -38,7 +40,7 @@ function noteOperation(facts, route, { operationId: id, parameters, requestBody,
   for (const { name, in: part, schema } of parameters) noteSchema(facts, `${id} ${part} ${name}`, schema, true);
   const required = parameters.filter(({ required }) => required).map(({ name }) => name);
   facts.atMost(`${id} requires the parameters`, required);
-  if (requestBody) noteSchema(facts, `${id} body`, requestBody.content["application/json"].schema, true);
+  for (const { schema } of Object.values(requestBody?.content ?? {})) noteSchema(facts, `${id} body`, schema, true);
   for (const [status, response] of Object.entries(responses))
     if (status < 300) noteResponse(facts, `${id} ${status}`, response);
 }
@@ -62,6 +64,6 @@ export function noteOpenApi({ servers, paths, components: { schemas, responses }
     noteResponse(facts, name, response);
     for (const [, code] of response.description.matchAll(/`(\w+)`: /g)) facts.add(`${name} may have the code ${code}`);
   }
-  for (const name of schemasIn(inputs, schemas)) noteSchema(facts, name, schemas[name], true);
-  for (const name of schemasIn(outputs, schemas)) noteSchema(facts, name, schemas[name], false);
+  for (const name of schemasIn(inputs, schemas)) noteSchema(facts, releasedName(name), schemas[name], true);
+  for (const name of schemasIn(outputs, schemas)) noteSchema(facts, releasedName(name), schemas[name], false);
 }

@@ -77,7 +77,8 @@ impl<'de> Deserialize<'de> for Files {
 
 impl JsonSchema for Files {
     fn schema_name() -> Cow<'static, str> {
-        "Configuration".into()
+        // OpenAPI Generator's clients have a class `Configuration` of their own.
+        "WorkspaceConfiguration".into()
     }
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
