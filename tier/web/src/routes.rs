@@ -49,6 +49,7 @@ pub(super) fn router(tier: &Arc<Tier>, port: Port) -> Router {
         routes = routes.merge(staff_routes().route_layer(with_visible_changes));
         routes = routes.merge(tier.config.extension.routes.clone());
         uploads = uploads.route("/api/uploads", post(web_staff::upload).fallback(unknown));
+        uploads = uploads.merge(web_public_api::upload_route());
     }
     routes
         .fallback(unknown)

@@ -76,7 +76,8 @@ impl Rules {
         limits::count("bytes in the file", bytes, self.bytes_max)
     }
 
-    pub(crate) fn check_type(&self, name: &str) -> Result {
+    /// Refuses a name with another ending.
+    pub fn check_type(&self, name: &str) -> Result {
         let lower = name.to_lowercase();
         if self.types.is_empty() || self.types.iter().any(|ending| lower.ends_with(&format!(".{ending}"))) {
             return Ok(());
@@ -155,6 +156,12 @@ impl Upload {
         let media_type = media_type(&bytes[..bytes.len().min(HEAD_BYTES)]).to_owned();
         let file = File { name: safe_name(name)?, media_type, size: bytes.len(), ..File::default() };
         Ok(Self { file, blob: crate::blobs::write_whole(store, bytes).await? })
+    }
+
+    /// Its name, type and size.
+    #[must_use]
+    pub fn file(&self) -> &File {
+        &self.file
     }
 
     /// Sets the media type that its sender declares. A malformed one is ignored.

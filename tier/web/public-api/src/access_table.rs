@@ -51,8 +51,11 @@ fn every_change_is_audited_and_every_post_can_be_replayed() {
     for operation in OPERATIONS {
         let is_audited = matches!(operation.audit, Audit::Always(..));
         // A plan changes nothing. It is a POST only because it has a body.
-        let is_change = operation.method != Method::Get && operation.id != "plan_configuration";
-        assert_eq!(is_audited, is_change || operation.id == "export_configuration", "{}", operation.id);
+        // Neither does an upload, until a message takes it.
+        let is_change =
+            !matches!(operation.method, Method::Get | Method::Upload) && operation.id != "plan_configuration";
+        let is_export = ["export_configuration", "export_contact"].contains(&operation.id);
+        assert_eq!(is_audited, is_change || is_export, "{}", operation.id);
         assert_eq!(
             operation.replay.is_some(),
             is_change && operation.method == Method::Post,

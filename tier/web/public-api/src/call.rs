@@ -5,6 +5,7 @@ use super::method::Audit;
 use axum::extract::Query;
 use axum::http::Uri;
 use messages::base::limits::NAME_MAX;
+use messages::content::uploads::Upload;
 use messages::conversations::conversation::{Conversation, Stage};
 use messages::organisation::api_keys::ApiKey;
 use messages::organisation::api_requests::{self, Request as IdempotentRequest};
@@ -31,6 +32,8 @@ pub(crate) struct Call {
     pub(super) uri: Uri,
     /// An object, or `null` for a method without a body.
     pub(super) body: Value,
+    /// The body of an upload, which is stored already.
+    pub(super) upload: Option<Upload>,
     /// Present if the request is a POST with an `Idempotency-Key`.
     pub(super) idempotent: Option<IdempotentRequest>,
 }

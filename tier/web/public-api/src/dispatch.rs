@@ -5,6 +5,7 @@ use super::errors::{self, INVALID_REQUEST, METHOD_NOT_ALLOWED};
 use super::method::Method;
 use super::operation::Operation;
 use super::operations::OPERATIONS;
+use super::resources::files;
 use super::{BASE, idempotency, openapi};
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
@@ -77,11 +78,14 @@ async fn authenticate_and_run(
         path_values,
         uri,
         body: Value::Null,
+        upload: None,
         idempotent: None,
     };
     let response = match admitted {
         Err(problem) => Err(problem),
-        Ok(()) if operation.method == Method::Get => run(request, operation, call).await,
+        Ok(()) if matches!(operation.method, Method::Get | Method::Upload) => {
+            run(request, operation, call).await
+        }
         Ok(()) => run_to_its_end(&tier, request, operation, call).await,
     };
     (headers, response.unwrap_or_else(errors::respond)).into_response()
@@ -122,6 +126,9 @@ async fn run(mut request: Request, operation: &Operation, mut call: Call) -> Res
     } else if operation.method.has_body() {
         request.sender = http::Client::app(&call.key.account, &call.key.id);
         call.body = read_body(&mut request).await?;
+    } else if operation.method == Method::Upload {
+        request.sender = http::Client::app(&call.key.account, &call.key.id);
+        call.upload = Some(files::receive(&call, &mut request).await?);
     }
     if operation.replay.is_some() {
         call.idempotent = idempotency::identify(&request, &call.key.id, &call.body)?;

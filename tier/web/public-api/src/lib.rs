@@ -9,6 +9,7 @@ mod errors;
 mod idempotency;
 mod method;
 mod openapi;
+mod openapi_webhooks;
 mod operation;
 mod operations;
 mod paging;
@@ -29,6 +30,11 @@ pub fn routes() -> Router<Arc<Tier>> {
     Router::new()
         .route(BASE, any(dispatch::handle))
         .route(&format!("{BASE}/{{*rest}}"), any(dispatch::handle))
+}
+
+/// The route of uploads, which get more time than other requests.
+pub fn upload_route() -> Router<Arc<Tier>> {
+    Router::new().route(&format!("{BASE}/files"), any(dispatch::handle))
 }
 
 /// A refusal that comes before a request's route, in the form that the clients of its path expect.

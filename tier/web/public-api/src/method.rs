@@ -4,6 +4,8 @@
 pub(crate) enum Method {
     Get,
     Post,
+    /// A POST whose body is a file.
+    Upload,
     Put,
     Patch,
     Delete,
@@ -13,14 +15,14 @@ impl Method {
     pub(super) fn name(self) -> &'static str {
         match self {
             Self::Get => "GET",
-            Self::Post => "POST",
+            Self::Post | Self::Upload => "POST",
             Self::Put => "PUT",
             Self::Patch => "PATCH",
             Self::Delete => "DELETE",
         }
     }
 
-    /// Otherwise its input is the query.
+    /// Whether it has a body in JSON. Otherwise its input is the query.
     pub(super) const fn has_body(self) -> bool {
         matches!(self, Self::Post | Self::Put | Self::Patch)
     }

@@ -1,10 +1,11 @@
 //! The OpenAPI file, generated from the table of operations and the handlers' types.
 
-use super::BASE;
 use super::errors::{ErrorResponse, KINDS};
 use super::idempotency::{KEY_BYTES_MAX, KEY_HEADER, REPLAYED_HEADER};
-use super::operation::{Operation, Output, Rights};
+use super::method::Method;
+use super::operation::{Download, Operation, Output, Rights};
 use super::operations::OPERATIONS;
+use super::{BASE, openapi_webhooks};
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
 use messages::organisation::rights::Right;
@@ -40,6 +41,7 @@ fn document() -> Value {
     for operation in OPERATIONS {
         paths[operation.path][operation.method.name().to_lowercase()] = describe(operation, &mut generators);
     }
+    let webhooks = openapi_webhooks::describe(&mut generators.outputs);
     let responses = error_responses(&mut generators.outputs);
     let mut schemas = generators.inputs.take_definitions(true);
     schemas.extend(generators.outputs.take_definitions(true));
@@ -49,6 +51,7 @@ fn document() -> Value {
         "servers": [{ "url": BASE }],
         "security": [{ "api_key": [] }],
         "paths": paths,
+        "webhooks": webhooks,
         "components": {
             "securitySchemes": {
                 "api_key": { "type": "http", "scheme": "bearer", "description": "A key from Administration, API keys." },
@@ -76,6 +79,10 @@ fn describe(operation: &Operation, generators: &mut Generators) -> Value {
             json!({ "required": true, "content": { "application/json": { "schema": schema } } });
     } else {
         parameters.extend(query_parameters(&(schemas.query)(&mut generators.inputs)));
+    }
+    if operation.method == Method::Upload {
+        described["requestBody"] =
+            json!({ "required": true, "content": Download::content(&mut generators.inputs) });
     }
     if operation.replay.is_some() {
         parameters.push(json!({
