@@ -9,9 +9,10 @@ use super::operation::Rights::{self, AllOf, AnyOf};
 use super::operation::{Identified, Operation, Outcome, Output, Replay, Run, Schemas};
 use super::resources::knowledge::{AUTHORS, articles, categories, published};
 use super::resources::{
-    audit_log, case_import, cases, companies, configuration, contacts, conversation_messages, conversations,
-    flow_files, me, people, recordings, roles, teams,
+    audit_log, cases, changes, companies, configuration, contacts, conversation_messages, conversations,
+    flow_files, imports, me, people, recordings, roles, teams,
 };
+use super::resources::{case_messages, case_opening, files as uploads, planning, reviews};
 use messages::organisation::rights::Right::*;
 
 /// The condition is a constant, so that only one of the two readers is compiled for each operation.
@@ -78,10 +79,12 @@ const READ_PEOPLE: Rights = AnyOf(&[ViewPeople, ManagePeople, ManageTeams]);
 const READ_ROLES: Rights =
     AnyOf(&[ViewPeople, ManagePeople, ManageTeams, ManageRoles, ManageKeys, ManageSignIn]);
 const READ_PLANNING: Rights = AnyOf(&[ViewPlanning, ManagePlanning]);
+const READ_REVIEWS: Rights = AnyOf(&[ReviewQuality, DecideAppeals, ManageQuality]);
 const READ_CONTACTS: Rights = AnyOf(&[SearchContacts, ViewContacts]);
 const READ_CONVERSATIONS: Rights = AllOf(&[ViewConversations]);
 /// A change answers with what it has changed, so it needs the right to read that too.
 const CHANGE_CONVERSATIONS: Rights = AllOf(&[ViewConversations, ManageConversations]);
+const IMPORT_CASES: Rights = AllOf(&[ViewConversations, ImportCases]);
 
 const PERSON_FIELDS: &[&str] =
     &["email", "role", "further_roles", "supervised_queue_ids", "team_id", "queue_ids"];
@@ -137,6 +140,11 @@ pub(super) static OPERATIONS: &[Operation] = operations! {
         change_contact_addresses: Post "/contacts/{contact_id}/addresses" 200, "Add and remove a contact's addresses",
             AllOf(&[ManageContacts]), Always("contacts/update", &[])
             => contacts::change_addresses, replay contacts::read;
+        merge_contact: Post "/contacts/{contact_id}/merge" 200, "Merge a contact into another",
+            AllOf(&[ManageContacts]), Always("contacts/merge", &["into_contact_id"])
+            => contacts::merge, replay contacts::read;
+        export_contact: Get "/contacts/{contact_id}/export" 200, "Download all that is stored about a contact, as a ZIP file",
+            AllOf(&[ManageCustomerData]), Always("download/person", &[]) => contacts::export;
     }
     "Companies" {
         list_companies: Get "/companies" 200, "List companies",
@@ -167,6 +175,13 @@ pub(super) static OPERATIONS: &[Operation] = operations! {
         get_message_file: Get "/conversations/{conversation_id}/messages/{number}/files/{position}" 200,
             "Download a message's file",
             READ_CONVERSATIONS, IfEnded("download/file") => conversation_messages::file;
+        get_message_html: Get "/conversations/{conversation_id}/messages/{number}/html" 200,
+            "Download a message's HTML, which is not cleaned",
+            READ_CONVERSATIONS, IfEnded("download/file") => conversation_messages::html;
+        redact_message: Post "/conversations/{conversation_id}/messages/{number}/redact" 200,
+            "Permanently remove a passage or a whole message",
+            CHANGE_CONVERSATIONS, Always("conversations/redact", &[])
+            => conversation_messages::redact, replay conversation_messages::read;
         list_recordings: Get "/conversations/{conversation_id}/recordings" 200, "List a call's recordings",
             READ_CONVERSATIONS, Never => recordings::list;
         get_recording_audio: Get "/conversations/{conversation_id}/recordings/{recording_id}/audio" 200,
@@ -179,15 +194,54 @@ pub(super) static OPERATIONS: &[Operation] = operations! {
     "Cases" {
         list_cases: Get "/cases" 200, "List cases",
             READ_CONVERSATIONS, Never => cases::list;
+        create_case: Post "/cases" 201, "Open a case for a customer, and route it",
+            CHANGE_CONVERSATIONS, Always("cases/create", &["touchpoint_id"]) => case_opening::open, replay cases::read;
         import_case: Post "/cases/import" 200, "Import a case from another system",
-            AllOf(&[ViewConversations, ImportCases]), Always("cases/import", &["touchpoint_id"])
-            => case_import::import, replay cases::read;
+            IMPORT_CASES, Always("cases/import", &["touchpoint_id"])
+            => imports::cases::import_one, replay imports::cases::read;
         get_case: Get "/cases/{case_id}" 200, "Get a case, or the one that it was merged into",
             READ_CONVERSATIONS, Never => cases::get;
         update_case: Patch "/cases/{case_id}" 200, "Change, assign or solve a case",
             CHANGE_CONVERSATIONS, Always("cases/update", &["state", "agent_id", "queue_id"]) => cases::update;
         list_case_conversations: Get "/cases/{case_id}/conversations" 200, "List a case's conversations",
             READ_CONVERSATIONS, Never => cases::conversations;
+        create_case_message: Post "/cases/{case_id}/messages" 201, "Add a note, or reply in an unsolved case",
+            CHANGE_CONVERSATIONS, Always("conversations/send", &["kind"])
+            => case_messages::create, replay case_messages::read;
+        merge_case: Post "/cases/{case_id}/merge" 200, "Merge a case into another",
+            CHANGE_CONVERSATIONS, Always("cases/merge", &["into_case_id"]) => cases::merge, replay cases::read;
+    }
+    "Uploads" {
+        upload_file: Upload "/files" 201, "Upload a file for a message",
+            AnyOf(&[ManageConversations, ImportCases]), Never => uploads::describe;
+    }
+    "Planning" {
+        list_shifts: Get "/shifts" 200, "List published shifts",
+            READ_PLANNING, Never => planning::shifts;
+        list_leave_requests: Get "/leave-requests" 200, "List leave",
+            READ_PLANNING, Never => planning::leave;
+    }
+    "Quality" {
+        list_reviews: Get "/reviews" 200, "List quality reviews",
+            READ_REVIEWS, Never => reviews::list;
+        get_review: Get "/reviews/{review_id}" 200, "Get a review with its answers and texts",
+            READ_REVIEWS, Never => reviews::get;
+    }
+    "Changes" {
+        list_changes: Get "/changes" 200, "Follow companies, contacts, cases and conversations from a cursor",
+            AnyOf(&[ViewConversations, ViewContacts]), Never => changes::list;
+    }
+    "Imports" {
+        get_import_summary: Get "/imports" 200, "Count what imports have brought",
+            IMPORT_CASES, Never => imports::summary;
+        import_companies: Post "/imports/companies" 200, "Import companies from another system",
+            AllOf(&[ManageContacts]), Always("companies/import", &[]) => imports::customers::import_companies;
+        import_contacts: Post "/imports/contacts" 200, "Import contacts from another system",
+            AllOf(&[ManageContacts]), Always("contacts/import", &[]) => imports::customers::import_contacts;
+        import_cases: Post "/imports/cases" 200, "Import cases from another system, each with all of its values",
+            IMPORT_CASES, Always("cases/import", &[]) => imports::cases::import_several;
+        set_case_numbers: Put "/imports/case-numbers" 200, "Let new cases have higher numbers than imported ones",
+            IMPORT_CASES, Always("cases/reserve-numbers", &[]) => imports::set_case_numbers;
     }
     "Knowledge" {
         search_articles: Get "/articles/search" 200, "Search the published articles",

@@ -22,7 +22,7 @@ pub mod organisation;
 pub mod people;
 mod pictures;
 pub mod planning;
-mod quality;
+pub mod quality;
 pub mod reports;
 mod rules;
 pub(crate) mod settings;

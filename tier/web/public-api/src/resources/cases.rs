@@ -15,7 +15,7 @@ use messages::cases::row::Case as StoredCase;
 use messages::cases::state::State;
 use web_base::auth::access::outside_area;
 use web_base::{Problem, Result};
-use web_staff::cases::changes::{self, UpdateCase};
+use web_staff::cases::changes::{self, MergeCases, UpdateCase};
 use web_staff::cases::detail::{self, CaseRequest};
 use web_staff::cases::lists::visibility;
 
@@ -100,6 +100,11 @@ inputs! {
         agent_id: Optional<Option<String>>,
         company_id: Optional<Option<String>>,
         fields: Optional<FieldChanges>,
+    }
+
+    pub(crate) struct CaseMerge {
+        /// The case that gets the conversations. The other one closes, and its id and number then lead here.
+        into_case_id: String,
     }
 }
 
@@ -192,12 +197,12 @@ pub(crate) async fn list(call: &Call, query: CasesQuery) -> Result<Page<Case>> {
 }
 
 /// The case with this id, or the one that it was merged into.
-async fn readable(call: &Call, id: &str) -> Result<StoredCase> {
+pub(super) async fn readable(call: &Call, id: &str) -> Result<StoredCase> {
     let case = detail::find(&call.caller, CaseRequest::by_id(id)).await?;
     if call.caller.may_read_case(&case, &[]) { Ok(case) } else { Err(outside_area()) }
 }
 
-async fn describe(call: &Call, case: StoredCase) -> Result<Case> {
+pub(super) async fn describe(call: &Call, case: StoredCase) -> Result<Case> {
     let row = lists::describe(call.store(), vec![case]).await?.pop();
     row.map(Case::from).ok_or_else(|| Problem::unknown("case"))
 }
@@ -229,6 +234,17 @@ pub(crate) async fn update(call: &Call, wanted: CaseChanges) -> Result<Case> {
         .map_err(unknown_reference)?;
     // The change may have moved it out of the key's queues, and is answered all the same.
     describe(call, locking::get(call.store(), &case.id).await?).await
+}
+
+pub(crate) async fn merge(call: &Call, CaseMerge { into_case_id }: CaseMerge) -> Result<Case> {
+    let present = readable(call, call.id()).await?.id;
+    let into = readable(call, &into_case_id).await.map_err(unknown_reference)?.id;
+    let is_merged_already = present == into && *present != *call.id();
+    if !is_merged_already {
+        changes::merge(&call.caller, MergeCases { id: call.id().to_owned().into(), into: into.clone() })
+            .await?;
+    }
+    describe(call, locking::get(call.store(), &into).await?).await
 }
 
 /// The store sets a state together with the time at which it ends, while a request may give either alone.

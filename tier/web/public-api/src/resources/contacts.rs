@@ -2,7 +2,7 @@
 
 use crate::call::Call;
 use crate::errors::unknown_reference;
-use crate::operation::{Identified, NoContent};
+use crate::operation::{Download, Identified, NoContent};
 use crate::paging::{Page, Paging, list_query};
 use crate::values::{FieldChanges, FieldValues, NoInput, Optional, choices, inputs, non_empty, outputs};
 use messages::ContactId;
@@ -99,6 +99,11 @@ inputs! {
         remove: Optional<Vec<NewAddress>>,
     }
 
+    pub(crate) struct ContactMerge {
+        /// The contact that stays. The other's id then leads to it.
+        into_contact_id: String,
+    }
+
     struct NewAddress {
         kind: AddressKind,
         /// A phone number without a country code is read in the workspace's country.
@@ -141,7 +146,7 @@ fn read_addresses(call: &Call, given: Optional<Vec<NewAddress>>) -> Result<Vec<S
 }
 
 /// Some root contacts of the caller's account, in the given order.
-async fn describe(call: &Call, roots: &[ContactId]) -> Result<Vec<Contact>> {
+pub(super) async fn describe(call: &Call, roots: &[ContactId]) -> Result<Vec<Contact>> {
     let sees_fields = call.caller.sees_all_contacts();
     let contact = |FullRecord { contact, addresses, company, fields }| Contact {
         id: contact.id.to_string(),
@@ -197,7 +202,7 @@ pub(crate) async fn get(call: &Call, _: NoInput) -> Result<Contact> {
 }
 
 /// A user with less may change the contacts that they are serving, but a key serves none.
-fn check_may_change(call: &Call) -> Result {
+pub(super) fn check_may_change(call: &Call) -> Result {
     if call.caller.manages_all_contacts() {
         return Ok(());
     }
@@ -254,6 +259,19 @@ pub(crate) async fn change_addresses(call: &Call, changes: AddressChanges) -> Re
     }
     tx.commit().await?;
     read(call, &id).await
+}
+
+pub(crate) async fn merge(call: &Call, ContactMerge { into_contact_id }: ContactMerge) -> Result<Contact> {
+    check_may_change(call)?;
+    let id = root(call, call.id()).await?;
+    let into = root(call, &into_contact_id).await.map_err(unknown_reference)?;
+    pages::merge(&call.caller, pages::Merge { id, into: into.clone() }).await?;
+    read(call, &into).await
+}
+
+pub(crate) async fn export(call: &Call, _: NoInput) -> Result<Download> {
+    let person = ContactsOfPerson { id: call.id().to_owned().into(), also: Vec::new() };
+    personal_data::export(&call.caller, &person).await.map(Download)
 }
 
 pub(crate) async fn erase(call: &Call, _: NoInput) -> Result<NoContent> {

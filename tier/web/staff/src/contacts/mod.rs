@@ -105,8 +105,8 @@ requests! {
     }
 
     pub struct Merge {
-        id: ContactId,
-        into: ContactId,
+        pub id: ContactId,
+        pub into: ContactId,
     }
 }
 
@@ -277,7 +277,7 @@ pub(crate) async fn detach(caller: &Caller, request: Detach) -> Result<Nothing> 
     done(tx).await
 }
 
-pub(crate) async fn merge(caller: &Caller, request: Merge) -> Result<Nothing> {
+pub async fn merge(caller: &Caller, request: Merge) -> Result<Nothing> {
     let into = caller.contact(&request.into).await?;
     let mut tx = change(caller, &request.id).await?;
     contacts::merge(&mut tx, &request.id, &into.id, caller.authority()).await?;

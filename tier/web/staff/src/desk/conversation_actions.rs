@@ -28,11 +28,11 @@ requests! {
         disposition: String,
     }
 
-    pub(crate) struct RedactRequest {
-        conversation: ConversationId,
-        number: i64,
+    pub struct RedactRequest {
+        pub conversation: ConversationId,
+        pub number: i64,
         /// Without it, the whole message with its files.
-        passage: String,
+        pub passage: String,
     }
 
     pub(crate) struct BlockRequest {
@@ -75,7 +75,7 @@ pub(crate) async fn dispose(caller: &Caller, request: DisposeRequest) -> Result<
     done(tx).await
 }
 
-pub(crate) async fn redact(caller: &Caller, request: RedactRequest) -> Result<Nothing> {
+pub async fn redact(caller: &Caller, request: RedactRequest) -> Result<Nothing> {
     let RedactRequest { conversation, number, passage } = request;
     let mut tx = begin(caller, &conversation).await?;
     redaction::redact(&mut tx, &conversation, number, &passage, &caller.user.name).await?;

@@ -66,12 +66,6 @@ answers! {
     }
 }
 
-impl StaffMessage {
-    pub fn note(conversation: ConversationId, id: String, text: String) -> Self {
-        Self { conversation, id, text, note: true, ..Self::default() }
-    }
-}
-
 /// Hides the text of a conversation that the caller does not own, where the preview is disabled.
 pub(crate) fn hide_preview(caller: &Caller, summary: &mut Summary) {
     if !caller.domain.settings.preview {
@@ -209,6 +203,7 @@ pub async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent> {
         Some(template) => provider_templates::draft(caller, &touchpoint_config, template, written).await?,
         None => written.draft(caller.store(), &touchpoint_config).await?,
     };
+    draft = draft.with_author_id(&caller.user.id);
     if is_letter {
         let thread = threads::get(caller.store(), &conversation.thread).await?;
         if let Some(other) =

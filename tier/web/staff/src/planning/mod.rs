@@ -24,6 +24,6 @@ pub(super) const FEATURES: &[Feature] = &[
 ];
 
 /// The queues and teams whose planning a caller may see. The right to change it includes that.
-pub(crate) fn visible_area(caller: &Caller) -> Area {
+pub fn visible_area(caller: &Caller) -> Area {
     caller.area(Right::ViewPlanning).union(caller.area(Right::ManagePlanning))
 }

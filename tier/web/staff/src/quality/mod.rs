@@ -3,7 +3,7 @@
 pub(super) mod access;
 pub(super) mod assignments;
 pub(super) mod calibrations;
-pub(super) mod reviews;
+pub mod reviews;
 pub(super) mod scorecards;
 pub(super) mod steps;
 

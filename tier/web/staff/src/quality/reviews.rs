@@ -18,8 +18,8 @@ use web_base::api::{Id, Nothing, answers, requests};
 use web_base::audit;
 
 requests! {
-    pub(crate) struct ReviewsRequest {
-        filter: Filter,
+    pub struct ReviewsRequest {
+        pub filter: Filter,
     }
 
     pub(crate) struct ReviewMessagesRequest {
@@ -34,15 +34,15 @@ requests! {
 }
 
 answers! {
-    pub(crate) struct ReviewDetail {
-        review: ReviewRow,
+    pub struct ReviewDetail {
+        pub review: ReviewRow,
         /// In the review's version.
-        scorecard: Scorecard,
+        pub scorecard: Scorecard,
         /// One for each question. Another reviewer's draft shows no answers and no texts.
-        answers: Vec<Answer>,
+        pub answers: Vec<Answer>,
         /// Those that an appeal has replaced, if any.
         first_answers: Vec<Answer>,
-        texts: Texts,
+        pub texts: Texts,
         may: ReviewActions,
     }
 
@@ -52,7 +52,7 @@ answers! {
     }
 }
 
-pub(crate) async fn list(caller: &Caller, ReviewsRequest { filter }: ReviewsRequest) -> Result<ReviewPage> {
+pub async fn list(caller: &Caller, ReviewsRequest { filter }: ReviewsRequest) -> Result<ReviewPage> {
     Ok(lists::page(caller.store(), &access::reader(caller), &filter).await?)
 }
 
@@ -74,7 +74,7 @@ pub(super) async fn describe(caller: &Caller, row: ReviewRow) -> Result<ReviewDe
     Ok(ReviewDetail { review: row, scorecard, answers, first_answers, texts, may })
 }
 
-pub(crate) async fn get(caller: &Caller, Id { id }: Id) -> Result<ReviewDetail> {
+pub async fn get(caller: &Caller, Id { id }: Id) -> Result<ReviewDetail> {
     describe(caller, access::visible(caller, &id).await?).await
 }
 

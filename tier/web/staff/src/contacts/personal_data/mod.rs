@@ -73,7 +73,8 @@ pub async fn download(request: Request) -> Result<Response> {
         .await
 }
 
-async fn export(caller: &Caller, person: &ContactsOfPerson) -> Result<Response> {
+/// The same without an entry in the audit log, which the caller makes.
+pub async fn export(caller: &Caller, person: &ContactsOfPerson) -> Result<Response> {
     caller.require(Right::ManageCustomerData)?;
     let roots = person.roots(caller).await?;
     let turn = ExportPermit::take(&caller.tier, &caller.user.account, &caller.user.id).await?;
