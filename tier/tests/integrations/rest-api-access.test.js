@@ -8,10 +8,17 @@ import { assignment } from "../harness/organisation.js";
 import { cleanUp } from "../harness/processes.js";
 import { runSql } from "../harness/store/sql.js";
 import { addPicture } from "../knowledge/library.js";
-import { apiClient, companyWithData, newKey } from "./rest-api.js";
+import { apiClient, caseOpening, companyWithData, importedCase, newKey, submittedReview } from "./rest-api.js";
 
 /** The operations with ids in their paths whose body has required fields. */
-const BODIES = { create_message: { kind: "note", text: "Hello" }, update_recording: { is_paused: true } };
+const BODIES = {
+  create_message: { kind: "note", text: "Hello" },
+  create_case_message: { kind: "note", text: "Hello" },
+  redact_message: { passage: "Her" },
+  update_recording: { is_paused: true },
+};
+/** The operations that need other ids than the company's. */
+const OWN_IDS = {};
 /** Contacts and companies belong to the account, articles to the workspace, and a replay to its key. */
 const OF_NO_TEAM = /^\/(contacts|companies|configuration|article)/;
 
@@ -33,6 +40,13 @@ describe("each operation", () => {
       FROM conversation WHERE id = '${firm.ids.conversation_id}'`;
     runSql(server, recording);
     firm.ids.recording_id = "call";
+    firm.ids.review_id = await submittedReview(firm, firm.ids.team_id);
+    const messages = [{ kind: "customer", text: "Hi", html: "<b>Hi</b>", sent_at: new Date().toISOString() }];
+    const second = importedCase(firm.mailbox, { agent_id: firm.ana.agent_id, messages });
+    const { id: into_case_id, conversation_id } = await firm.api.post("/cases/import", second);
+    OWN_IDS.get_message_html = { conversation_id, number: 1 };
+    BODIES.merge_case = { into_case_id };
+    BODIES.merge_contact = { into_contact_id: (await firm.api.post("/contacts", { name: "Twin" })).id };
     const { paths } = await (await fetch(`${server.web}/api/v1/openapi.json`)).json();
     operations = Object.entries(paths).flatMap(([path, methods]) =>
       Object.entries(methods).map(([method, operation]) => ({ path, method: method.toUpperCase(), ...operation })),
@@ -42,7 +56,8 @@ describe("each operation", () => {
   after(cleanUp);
 
   function attempt(api, { method, path, operationId, requestBody }) {
-    const filled = path.replace(/\{(\w+)\}/g, (_, name) => firm.ids[name] ?? assert.fail(`no ${name}`));
+    const ids = { ...firm.ids, ...OWN_IDS[operationId] };
+    const filled = path.replace(/\{(\w+)\}/g, (_, name) => ids[name] ?? assert.fail(`no ${name}`));
     return api.send(method, filled, requestBody && (BODIES[operationId] ?? {}));
   }
   const withIds = () => operations.filter(({ path }) => path.includes("{"));
@@ -116,6 +131,17 @@ describe("each operation", () => {
       const { code, text } = await other.api.send("PATCH", path, changes);
       assert.ok(["invalid_value", "forbidden"].includes(code), `${path}: ${text}`);
     }
+    const file_ids = [(await firm.api.upload("a.txt", "A")).id];
+    for (const [path, body] of [
+      ["/cases", caseOpening(firm.mailbox)],
+      ["/cases", caseOpening(other.mailbox, { contact_id: ids.contact_id })],
+      ["/cases", caseOpening(other.mailbox, { file_ids })],
+      [`/cases/${other.ids.case_id}/merge`, { into_case_id: ids.case_id }],
+      [`/contacts/${other.ids.contact_id}/merge`, { into_contact_id: ids.contact_id }],
+    ]) {
+      const { code, text } = await other.api.send("POST", path, body);
+      assert.ok(["invalid_value", "forbidden"].includes(code), `${path}: ${text}`);
+    }
   });
 
   it("keeps a key within its team", async () => {
@@ -132,6 +158,14 @@ describe("each operation", () => {
     const contact = `/contacts/${firm.ids.contact_id}`;
     assert.equal((await foreign.get(contact)).fields, null);
     assert.equal((await foreign.send("PATCH", contact, { name: "Changed" })).code, "forbidden");
+  });
+
+  it("opens a case only in the key's queues", async () => {
+    const keyFor = (queue) => newKey(server.web, firm, assignment("supervisor", "queues", queue));
+    const opening = caseOpening(firm.mailbox);
+    assert.equal((await (await keyFor(firm.billing)).send("POST", "/cases", opening)).code, "forbidden");
+    assert.deepEqual(await firm.api.all(`/contacts?email=${opening.customer_email}`), []);
+    await (await keyFor(firm.support)).post("/cases", opening);
   });
 
   it("gives no right that the key lacks", async () => {

@@ -7,7 +7,7 @@ import { simulatedMailbox } from "../harness/cases/company.js";
 import { companyWithClock, HOUR_MS } from "../harness/clock.js";
 import { company, setUp } from "../harness/company.js";
 import { cleanUp, serve, until } from "../harness/processes.js";
-import { importedCase, newKey } from "./rest-api.js";
+import { caseOpening, importedCase, newKey } from "./rest-api.js";
 
 after(cleanUp);
 
@@ -99,6 +99,47 @@ describe("the REST API", () => {
 
     await api.delete(`/contacts/${renamed.id}`);
     assert.equal((await once(key, "/contacts", contact)).code, "not_found");
+  });
+
+  it("opens a case and replies once for each idempotency key, although their files are used up", async () => {
+    const mailbox = await simulatedMailbox(firm, "orders@centre.test");
+    async function twice(path, body) {
+      const [key, file_ids] = [randomUUID(), [(await api.upload("a.txt", "A")).id]];
+      const [first, retry] = [
+        await once(key, path, { ...body, file_ids }),
+        await once(key, path, { ...body, file_ids }),
+      ];
+      assert.deepEqual([first.status, retry.status, retry.headers.get("idempotent-replayed")], [201, 201, "true"]);
+      assert.equal(retry.body.number, first.body.number);
+      return first.body;
+    }
+    const { id, conversation_id } = await twice("/cases", caseOpening(mailbox));
+    await twice(`/cases/${id}/messages`, { kind: "message", text: "We are sorry" });
+    const messages = await api.all(`/conversations/${conversation_id}/messages`);
+    assert.equal(messages.filter(({ files }) => files.length).length, 2);
+  });
+
+  it("takes an upload once, within an hour", async () => {
+    const { id } = await api.post("/cases/import", importedCase(await simulatedMailbox(firm, "files@centre.test")));
+    const note = (...file_ids) => api.send("POST", `/cases/${id}/messages`, { kind: "note", text: "", file_ids });
+    const [large, late] = [await api.upload("large.txt", Buffer.alloc(1 << 20)), await api.upload("late.txt", "A")];
+    assert.deepEqual(
+      [large.name, large.media_type, large.size_bytes],
+      ["large.txt", "application/octet-stream", 1 << 20],
+    );
+    assert.match((await note(large.id, large.id)).text, /invalid_value.*given twice/);
+    assert.equal((await note(large.id)).status, 201);
+    assert.match((await note(large.id)).text, /invalid_value.*sent before/);
+    assert.match((await note("nothing")).text, /invalid_value.*no upload/);
+    await firm.advance(2 * HOUR_MS);
+    assert.match((await note(late.id)).text, /invalid_value.*expired/);
+
+    for (const [query, bytes, refusal] of [
+      ["", 1, /invalid_request.*name/],
+      ["?name=empty.txt", 0, /invalid_value.*empty/],
+      ["?name=huge.bin", (25 << 20) + 1, /invalid_value.*bytes/],
+    ])
+      assert.match((await api.send("POST", `/files${query}`, Buffer.alloc(bytes))).text, refusal);
   });
 
   it("starts one replay of a configuration for each idempotency key", async () => {

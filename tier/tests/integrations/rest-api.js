@@ -7,7 +7,8 @@ import { delimiter, dirname, join } from "node:path";
 import { simulatedMailbox } from "../harness/cases/company.js";
 import { company } from "../harness/company.js";
 import { assignment, withOrganisation } from "../harness/organisation.js";
-import { onPath, ROOT } from "../harness/processes.js";
+import { onPath, ROOT, until } from "../harness/processes.js";
+import { answers, QUESTIONS, step } from "../harness/reports/quality-reviews.js";
 
 const PYTHON = process.env.CENTRALITA_PYTHON ?? join(ROOT, ".venv/bin/python");
 export const FILE_TEXT = "Invoice 17";
@@ -17,7 +18,7 @@ export function apiClient(web, secret) {
   async function send(method, path, body, headers) {
     const response = await fetch(`${web}/api/v1${path}`, {
       method,
-      body: body && JSON.stringify(body),
+      body: body instanceof Uint8Array ? body : body && JSON.stringify(body),
       headers: { authorization: `Bearer ${secret}`, ...headers },
     });
     const text = await response.text();
@@ -37,6 +38,7 @@ export function apiClient(web, secret) {
     post: (path, body) => succeed("POST", path, body),
     patch: (path, body) => succeed("PATCH", path, body),
     delete: (path) => succeed("DELETE", path),
+    upload: (name, content) => succeed("POST", `/files?${new URLSearchParams({ name })}`, Buffer.from(content)),
     /** The rows of all pages. `between` runs after each page but the last. */
     async all(path, limit = 100, between = () => {}) {
       const first = `${path}${path.includes("?") ? "&" : "?"}limit=${limit}`;
@@ -72,6 +74,31 @@ export const importedCase = (touchpoint_id, more) => ({
   ],
   ...more,
 });
+
+export const caseOpening = (touchpoint_id, more) => ({
+  touchpoint_id,
+  customer_email: `${randomUUID()}@example.com`,
+  subject: "Bell",
+  text: "My bell is broken",
+  ...more,
+});
+
+/** Has a new member of a team serve a customer, and submits a review of that work. It returns the review's id. */
+export async function submittedReview(firm, team) {
+  const agent = await firm.agent("Rita", [firm.billing]);
+  await firm.move([agent], team);
+  const desk = await agent.desk();
+  const app = await firm.app({}, { to_queue: { ...firm.offered.to_queue, queues: [firm.billing] } });
+  await app.begin("Rolf", "Hello");
+  const { id: conversation, routing } = await until(() => desk.work.find(({ name }) => name === "Rolf"));
+  await desk.command("EndContact", { conversation: routing });
+  await firm.settle();
+  const scorecard = { name: "Service", pass_mark: 80, questions: QUESTIONS };
+  const saved = await firm.admin.call("quality/scorecards/save", { scorecard });
+  const { id } = await firm.admin.call("quality/reviews/add", { conversation, scorecard: saved.id });
+  await step(firm.admin, "submit", id, { answers: answers(1, 2, 1), notes: ["", "No date"], summary: "Friendly" });
+  return id;
+}
 
 /** A new workspace. `ids` has a value for each parameter of the API's paths. */
 export async function companyWithData(account) {

@@ -13,6 +13,7 @@ import { lineMailbox } from "../harness/mail/line-servers.js";
 import { cleanUp, needsPostgres, postgres, until } from "../harness/processes.js";
 import { commitProxy } from "../harness/store/commit-proxy.js";
 import { agentAt, simulatedLine } from "../harness/voice/company.js";
+import { caseOpening, newKey } from "../integrations/rest-api.js";
 
 const RECOVERY_MAX_S = 10;
 const SEED = Number(process.env.SEED ?? 1);
@@ -227,6 +228,21 @@ describe("a commit whose answer is lost", needsPostgres, () => {
     assert.ok(await loss);
     assert.equal(await count("support_case"), 1);
     await assertNewWorkSucceeds();
+  });
+
+  it("opens one case for a request of the REST API that is repeated", async () => {
+    const api = await newKey(firm.web, firm);
+    for (const takesEffect of [true, false]) {
+      const [opening, headers] = [
+        caseOpening(importTarget, { customer_name: newName() }),
+        { "idempotency-key": randomUUID() },
+      ];
+      const loss = proxy.lose(1, takesEffect, opening.customer_name);
+      assert.equal((await api.send("POST", "/cases", opening, headers)).status, 503);
+      assert.ok(await loss);
+      assert.equal((await api.send("POST", "/cases", opening, headers)).status, 201);
+      assert.equal((await casesOf(opening.customer_name)).length, 1);
+    }
   });
 
   for (const [position, [name, part]] of Object.entries(PARTS).entries())
