@@ -1,5 +1,6 @@
 //! The input and the outcome of one attempt to send an action's request.
 
+use crate::http::occurrence::Occurrence;
 use async_trait::async_trait;
 use outside::{Cause, Fault, Retry, Trace};
 use serde::{Deserialize, Serialize};
@@ -33,6 +34,8 @@ pub struct RequestContext<'a> {
     pub verified: &'a VerifiedAddresses,
     /// An e-mail address that the customer gave but that is not verified. May be empty.
     pub claimed_email: &'a str,
+    /// Only the default body of a webhook uses it.
+    pub occurrence: &'a Occurrence,
 }
 
 /// A conversation's ticket, case or Slack thread at one connection.

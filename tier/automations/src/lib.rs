@@ -29,7 +29,9 @@ pub use attempt::{
 };
 pub use connection::{Connection, Environment, Service, TestSuccess};
 pub use crm_record::{Found, OpenItem, Record, RecordField};
-pub use http::{Authorization, SIGNING_SECRET, authorize, joined, new_signing_secret};
+pub use http::{
+    Authorization, SIGNING_SECRET, WebhookEvent, authorize, joined, new_signing_secret, occurrence,
+};
 pub use mail::sign_in;
 pub use request::{Request, perform, prepare};
 pub use services::{find_record, test, zendesk_names};

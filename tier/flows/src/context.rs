@@ -2,7 +2,6 @@
 
 use crate::facts::{Facts, Variables};
 use crate::format::choice;
-use serde::Serialize;
 
 choice! {
     /// The event that triggers actions.
@@ -124,7 +123,7 @@ pub struct Context {
 }
 
 /// A deadline of an SLA policy.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Deadline {
     /// `first_reply`, `next_reply` or `resolution`.
     pub target: String,
@@ -133,7 +132,7 @@ pub struct Deadline {
 }
 
 /// A conversation at the moment of an event.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[allow(missing_docs)]
 pub struct Conversation {
     pub id: String,
@@ -154,7 +153,7 @@ pub struct Conversation {
 }
 
 /// An agent.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[allow(missing_docs)]
 pub struct Agent {
     pub name: String,
@@ -163,7 +162,7 @@ pub struct Agent {
 }
 
 /// A customer's rating.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Rating {
     /// From 1 to 5.
     pub score: Option<i64>,
@@ -172,7 +171,7 @@ pub struct Rating {
 }
 
 /// The statistics of a queue.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[allow(missing_docs)]
 pub struct Queue {
     pub name: String,
@@ -185,7 +184,7 @@ pub struct Queue {
 }
 
 /// A ticket or a case.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Record {
     /// Its id at its service.
     pub id: String,

@@ -1,7 +1,7 @@
 //! The "Send webhook" action. A retry has the same body and id, so that the receiver can detect duplicates.
 
 use super::auth::{fixed_header, token_endpoint};
-use super::event;
+use super::event::WebhookEvent;
 use super::settings::{Auth, SIGNING_SECRET, Settings, is_custom_header, joined};
 use crate::attempt::{RequestContext, ShownRequest};
 use crate::connection::{Connection, TestSuccess};
@@ -51,7 +51,7 @@ pub(crate) fn prepare(
     }
     let body = match action.method {
         action::Method::Get | action::Method::Delete => None,
-        _ if action.body.is_empty() => Some(event::standard(context, subject)),
+        _ if action.body.is_empty() => Some(json!(WebhookEvent::new(context, subject))),
         _ => {
             Some(action.body.iter().map(|(name, template)| (name, json!(context.value(template)))).collect())
         }

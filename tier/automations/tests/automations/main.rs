@@ -12,6 +12,7 @@ mod settings;
 mod sizes;
 mod tokens;
 
+use automations::occurrence::Occurrence;
 use automations::{
     Attempt, AttemptResult, Connection, Environment, Gate, Link, Outcome, Request, RequestContext, Service,
     VerifiedAddresses,
@@ -85,6 +86,7 @@ fn prepared(
         action_run: ACTION_RUN,
         verified,
         claimed_email: "claimed@example.com",
+        occurrence: &Occurrence::default(),
     };
     let request =
         automations::prepare(connection, &serde_json::from_value(action).unwrap(), context, subject)?;

@@ -6,7 +6,7 @@ use crate::cases::row::Case;
 use crate::cases::state::State;
 use crate::conversations::conversation::Conversation;
 use crate::thread_cache::access::{self as thread_cache, Key};
-use crate::{ConversationId, Db, Result, ThreadId};
+use crate::{CaseId, ConversationId, Db, Result, ThreadId};
 use serde::{Deserialize, Serialize};
 
 /// The cluster's clock may be behind the store's by so much.
@@ -42,9 +42,18 @@ pub struct TriggerEvent {
     /// The threshold that a queue has passed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub alarm: Option<Alarm>,
-    /// For an event of a case: its state.
+    /// For an event of a case: its id.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub case: Option<CaseId>,
+    /// That case's state.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub state: Option<State>,
+    /// The state that it has left.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub former_state: Option<State>,
+    /// The case that it was merged into; optional.
+    #[serde(skip_serializing_if = "str::is_empty")]
+    pub merged_into: CaseId,
     /// The names of the case's fields that have changed.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub fields: Vec<String>,
@@ -117,7 +126,9 @@ impl TriggerEvent {
             queue: case.queue.clone(),
             agent: case.owner.clone(),
             priority: case.priority,
+            case: Some(case.id.clone()),
             state: Some(case.state),
+            merged_into: case.merged_into.clone(),
             ..Self::default()
         }
     }

@@ -123,7 +123,8 @@ pub(crate) async fn enter(tx: &mut Tx, case: &mut Case, state: State) -> Result 
     if former == State::Open && case.failure == Failure::New {
         case.failure = Failure::Known;
     }
-    triggers::raise(tx, TriggerEvent::of_case(case, Event::StateChanged, now)).await
+    let trigger_event = TriggerEvent::of_case(case, Event::StateChanged, now);
+    triggers::raise(tx, TriggerEvent { former_state: Some(former), ..trigger_event }).await
 }
 
 async fn solve(tx: &Tx, case: &mut Case, now: i64) -> Result {

@@ -70,8 +70,8 @@ pub async fn merge(tx: &mut Tx, id: &CaseId, into: &CaseId, by: &str) -> Result 
     changes::refresh(tx, &mut target).await?;
     history::add(tx, &target, "case_merged", by, &source.number.to_string()).await?;
 
-    changes::enter(tx, &mut source, State::Closed).await?;
     (source.merged_into, source.has_several_threads) = (into.clone(), true);
+    changes::enter(tx, &mut source, State::Closed).await?;
     changes::save(tx, &mut source).await?;
     for earlier in merged_into(tx, id).await? {
         let mut earlier = locking::lock(tx, &earlier.id).await?;

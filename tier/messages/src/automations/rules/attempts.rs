@@ -181,14 +181,14 @@ impl LockedAttempt<'_> {
         action_run: &mut ActionRun,
         connection: &Connection,
     ) -> Result<std::result::Result<Request, Fault>> {
-        let Progress { tx, cipher, .. } = &self.progress;
+        let Progress { tx, cipher, rule_run, .. } = &self.progress;
         if let Some(stored) = action_run.request(cipher)? {
             return Ok(Ok(stored));
         }
         let (connection, context) = (connection.open(tx)?, self.progress.context(&action_run.action).await?);
         let id = action_run.request_id();
         let built =
-            requests::build(tx, &connection, &action_run.action, &context, &action_run.conversation, &id)
+            requests::build(tx, &connection, &action_run.action, &context, &rule_run.trigger_event, &id)
                 .await?;
         Ok(built.inspect(|request| action_run.set_request(cipher, request)))
     }

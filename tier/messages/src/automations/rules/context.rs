@@ -118,7 +118,11 @@ async fn at_event(
 }
 
 /// At its start a conversation has no queue yet, so it is the one that it is bound for. A flow has still to choose that.
-async fn queue(db: &Db, trigger_event: &TriggerEvent, conversation: &Conversation) -> Result<String> {
+pub(super) async fn queue(
+    db: &Db,
+    trigger_event: &TriggerEvent,
+    conversation: &Conversation,
+) -> Result<String> {
     if trigger_event.event != Event::Started || !trigger_event.queue.is_empty() || conversation.has_run {
         return Ok(trigger_event.queue.clone());
     }

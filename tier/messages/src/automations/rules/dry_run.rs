@@ -44,7 +44,7 @@ pub async fn run(db: &Db, rule: &Rule, trigger_event: &TriggerEvent, base_url: &
     let context = context::read(db, trigger_event, rule.needs(), base_url).await?;
     let mut actions = Vec::new();
     for action in &rule.actions {
-        actions.push(try_action(db, action, &context, &trigger_event.conversation).await?);
+        actions.push(try_action(db, action, &context, trigger_event).await?);
     }
     Ok(match context.holds(&rule.condition) {
         Ok(holds) => Trial { holds, actions, ..Trial::default() },
@@ -56,7 +56,7 @@ async fn try_action(
     db: &Db,
     action: &Action,
     context: &Context,
-    conversation: &ConversationId,
+    trigger_event: &TriggerEvent,
 ) -> Result<Tried> {
     let mut tried = Tried { kind: action.kind(), ..Tried::default() };
     if let Action::Note(Note { text }) | Action::Reply(Reply { text }) = action {
@@ -66,8 +66,10 @@ async fn try_action(
     let stored = connections::get(db, id).await?;
     let connection = stored.open(db)?;
     tried.connection_name = stored.name;
-    match requests::build(db, &connection, action, context, conversation, &new_id()).await? {
-        Ok(request) => tried.request = Some(shown(db, &request, &connection, conversation).await?),
+    match requests::build(db, &connection, action, context, trigger_event, &new_id()).await? {
+        Ok(request) => {
+            tried.request = Some(shown(db, &request, &connection, &trigger_event.conversation).await?)
+        }
         Err(fault) => (tried.cause, tried.detail) = (fault.cause.word().to_owned(), fault.detail),
     }
     Ok(tried)

@@ -20,6 +20,7 @@ mod loop_limits;
 mod manual_control;
 pub mod manual_rules;
 mod metrics;
+mod occurrence;
 mod progress;
 mod renames;
 pub mod requests;
