@@ -33,7 +33,7 @@ enum Command {
     Media(Box<web::media::Args>),
     /// Back up, restore or move the message store, or print a sign-in link.
     Store(Box<store::Args>),
-    /// Import people, contacts or templates from a CSV file.
+    /// Import people, contacts, templates or cases from a CSV file, or everything from Zendesk.
     Import(Box<import::Args>),
     /// Print a report as a table, JSON or CSV.
     Report(Box<report::Args>),

@@ -3,6 +3,7 @@
 use super::message_store::{domain, open};
 use super::serve;
 use crate::failure::{Failure, Kind};
+use crate::import_zendesk;
 use crate::settings::WebLayer;
 use messages::Location;
 use node::config::SecurityLayer;
@@ -36,17 +37,27 @@ enum Content {
     Cases,
 }
 
+#[derive(Debug, clap::Subcommand)]
+enum HelpDesk {
+    /// Import a Zendesk account into a running installation.
+    Zendesk(import_zendesk::Args),
+}
+
 /// Import a CSV file.
 #[derive(Debug, clap::Args)]
-#[command(after_help = EXAMPLES)]
+#[command(after_help = EXAMPLES, args_conflicts_with_subcommands = true, disable_help_subcommand = true)]
 pub struct Args {
+    #[command(subcommand)]
+    help_desk: Option<HelpDesk>,
     /// The content of the file.
-    content: Content,
+    #[arg(required = true)]
+    content: Option<Content>,
     /// The file.
-    file: PathBuf,
+    #[arg(required = true)]
+    file: Option<PathBuf>,
     /// The domain, as dom_1. Contacts belong to its account.
-    #[arg(long, value_name = "ID")]
-    domain: String,
+    #[arg(long, value_name = "ID", required = true)]
+    domain: Option<String>,
     /// Show the changes without making them.
     #[arg(long)]
     dry_run: bool,
@@ -87,6 +98,12 @@ pub struct Args {
 /// # Errors
 /// When the file cannot be read or has bad rows, and see [`Failure`].
 pub async fn run(args: Args) -> Result<(), Failure> {
+    if let Some(HelpDesk::Zendesk(args)) = args.help_desk {
+        return import_zendesk::run(args).await;
+    }
+    let (Some(content), Some(file), Some(domain_id)) = (args.content, args.file, args.domain) else {
+        unreachable!("these are required without a subcommand");
+    };
     let Args { config, data, store, store_key_file, tls_ca, token_signing_key, .. } = args;
     let tier = WebLayer { store, store_key_file, token_signing_key, ..WebLayer::default() };
     let security = SecurityLayer { tls_ca, ..SecurityLayer::default() };
@@ -100,8 +117,8 @@ pub async fn run(args: Args) -> Result<(), Failure> {
     let import = Import {
         config: &super::web::cluster_config(&settings, args.cluster)?,
         store: &store,
-        domain: &domain(&store, args.domain.trim()).await?,
-        kind: match args.content {
+        domain: &domain(&store, domain_id.trim()).await?,
+        kind: match content {
             Content::People => imports::Kind::People,
             Content::Queues => imports::Kind::Queues,
             Content::Contacts => imports::Kind::Contacts,
@@ -112,11 +129,11 @@ pub async fn run(args: Args) -> Result<(), Failure> {
         is_dry_run: args.dry_run,
     };
     let mut tally = Tally { is_dry_run: args.dry_run, ..Tally::default() };
-    let outcome = import.run(&args.file, &mut |progress| tally.add(progress)).await;
+    let outcome = import.run(&file, &mut |progress| tally.add(progress)).await;
     if outcome.is_ok() || tally.rows() > 0 {
         tally.print(options);
     }
-    outcome.map_err(|problem| failure(&problem, &args.file))?;
+    outcome.map_err(|problem| failure(&problem, &file))?;
     tally.verdict(options)
 }
 

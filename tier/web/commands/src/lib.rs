@@ -2,7 +2,6 @@
 //!
 //! The cluster's commands are in `node`. Its long test suites do not depend on this crate.
 
-mod api_client;
 mod bot;
 mod cli;
 mod config;
@@ -10,6 +9,7 @@ mod deadline;
 mod failure;
 mod flow;
 mod import;
+mod import_zendesk;
 mod inspect;
 mod knowledge;
 mod message_store;

@@ -1,10 +1,10 @@
 //! `config plan --try-last-week`: has the installation replay last week with a plan's changes, and prints the result.
 
-use crate::api_client::ApiClient;
 use crate::failure::{Failure, Kind};
 use comfy_table::Table;
 use comfy_table::presets::NOTHING;
 use hyper::Method;
+use importer::api_client::ApiClient;
 use node::terminal;
 use serde::Deserialize;
 use serde_json::Value;

@@ -4,9 +4,9 @@ use super::contents::{self, Part};
 use super::folder::{self, Sections};
 use super::last_week;
 use super::plan::Plan;
-use crate::api_client::ApiClient;
 use crate::failure::{Failure, Kind};
 use hyper::Method;
+use importer::api_client::ApiClient;
 use node::terminal;
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -229,7 +229,10 @@ pub(super) async fn apply(source: Source) -> Result<(), Failure> {
         _ => failure,
     };
     let send = async |request: Value| {
-        api.send::<Plan>(Method::PATCH, "/configuration", &request).await.map_err(interrupted)
+        api.send::<Plan>(Method::PATCH, "/configuration", &request)
+            .await
+            .map_err(Failure::from)
+            .map_err(interrupted)
     };
     let Requests { mut whole, parts } = requests;
     let (later, earlier): (Vec<Part>, _) =

@@ -1,10 +1,10 @@
 //! The flows of an installation, reached with an API key or with an administrator's password.
 
 use super::session::Session;
-use crate::api_client::ApiClient;
 use crate::failure::{Failure, Kind};
 use flows::Flow;
 use hyper::Method;
+use importer::api_client::ApiClient;
 use serde::Deserialize;
 use serde_json::json;
 
@@ -71,7 +71,7 @@ impl Installation {
     pub(super) async fn import(&self, flow: &Flow, publish: bool) -> Result<Imported, Failure> {
         match self {
             Self::WithKey(api) => {
-                api.send(Method::PUT, "/flows/file", &json!({ "flow": flow, "publish": publish })).await
+                Ok(api.send(Method::PUT, "/flows/file", &json!({ "flow": flow, "publish": publish })).await?)
             }
             Self::WithPassword(session) => import_in_session(session, flow, publish).await,
         }

@@ -1,10 +1,10 @@
 //! An administrator's session at a web tier, whose rights and audit log apply.
 
-use crate::api_client;
 use crate::failure::{Failure, Kind};
 use access::http::Client;
 use hyper::header::{CONTENT_TYPE, COOKIE, ORIGIN, SET_COOKIE};
 use hyper::{HeaderMap, Request};
+use importer::api_client;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::time::Duration;
