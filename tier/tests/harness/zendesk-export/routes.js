@@ -87,6 +87,22 @@ export function supportRoutes(data) {
     return { ...page, comments: page.comments.map((comment) => shownComment(data, comment, withPictures)) };
   }
 
+  /** A problem's incident is always the ticket after it. */
+  function incidents(request, id) {
+    const problem = ticket(id).ticket.id;
+    const index = data.tickets.indexOf(problem) + 1;
+    const next = index < data.tickets.length ? [data.tickets.at(index)] : [];
+    const own = next.filter(({ ticket }) => ticket.problem_id === problem);
+    return withTickets(data, request, paged(request, "tickets", own));
+  }
+
+  /** It knows only the search for all tickets, which includes the archived ones. */
+  function searchCount({ query }) {
+    if (query.get("query") !== "type:ticket")
+      throw new Answer(422, { error: "invalid", description: "Invalid search" });
+    return { count: data.tickets.searchable().length };
+  }
+
   function deletedTickets(request) {
     const page = paged(request, "deleted_tickets", data.tickets.deleted());
     const actor = { id: USER.admin, name: data.users.find(USER.admin).name };
@@ -163,6 +179,8 @@ export function supportRoutes(data) {
     ],
     ["tickets", "agent", "tickets", tickets],
     ["tickets/count", "agent", "tickets", () => counted(data.tickets.listed())],
+    ["tickets/(\\d+)/incidents", "agent", "tickets", incidents],
+    ["search/count", "agent", "", searchCount],
     ["deleted_tickets", "admin", "tickets", deletedTickets],
     ["users/me", "anyone", "users", me],
     [

@@ -157,6 +157,7 @@ export function tickets(data) {
   return Object.assign(made, {
     make,
     listed: (byUpdate) => made.view(`listed ${byUpdate}`, isListed, byUpdate && ((a, b) => updated(a) - updated(b))),
+    searchable: () => made.view("searchable", (index) => status(index) !== "deleted"),
     /** The deleted tickets that can still be restored. */
     deleted: () =>
       made.view("deleted", (index) => status(index) === "deleted" && !kindAt(index, data.options).scrubbed),
