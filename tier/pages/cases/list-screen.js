@@ -146,15 +146,18 @@ export class ListScreen {
     this.#typing = setTimeout(() => this.#change({ search: this.search.value.trim() }), TYPING_MS);
   }
 
-  /** Enter opens the case whose number was typed, and otherwise goes to the results. @param {KeyboardEvent} event */
+  /** Enter opens the only case with the typed number or old id, or else goes to the results. @param {KeyboardEvent} event */
   async #onSearchKey({ key, isComposing }) {
     if (isComposing || (key !== "Enter" && key !== "ArrowDown")) return;
     clearTimeout(this.#typing);
     const search = this.search.value.trim();
     await this.#change({ search });
-    const [first] = this.list.rows;
-    if (!first || this.signal.aborted) return;
-    if (key === "Enter" && search.replace(/[[\]#\s]/g, "") === String(first.number)) navigate(caseUrl(first.number));
+    if (this.list.rows.length === 0 || this.signal.aborted) return;
+    const typed = search.replace(/[[\]#\s]/g, "");
+    const meant = this.list.rows.filter(
+      ({ number, external_id }) => typed && [`${number}`, external_id].includes(typed),
+    );
+    if (key === "Enter" && meant.length === 1) navigate(caseUrl(meant[0].number));
     else this.table.element.focus();
   }
 

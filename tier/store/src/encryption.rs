@@ -21,7 +21,9 @@ pub struct Key {
 }
 
 impl Key {
-    pub(crate) fn of(bytes: &[u8]) -> Option<Self> {
+    /// The key that consists of these 32 bytes.
+    #[must_use]
+    pub fn of(bytes: &[u8]) -> Option<Self> {
         let cipher = Box::new(LessSafeKey::new(UnboundKey::new(&AES_256_GCM, bytes).ok()?));
         Some(Self { cipher, bytes: bytes.try_into().ok()? })
     }

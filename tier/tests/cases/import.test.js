@@ -4,7 +4,16 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { agentAtDesk, calendarTime, caseOf, DAY_MS, simulatedMailbox, threadOf } from "../harness/cases/company.js";
+import { saveRule } from "../harness/automations/rules.js";
+import {
+  agentAtDesk,
+  calendarTime,
+  caseOf,
+  DAY_MS,
+  settledCase,
+  simulatedMailbox,
+  threadOf,
+} from "../harness/cases/company.js";
 import { company, setUp } from "../harness/company.js";
 import { parts } from "../harness/imports.js";
 import { cleanUp, ROOT, serve } from "../harness/processes.js";
@@ -83,6 +92,12 @@ describe("an import", () => {
       "changed",
     ]);
     assert.equal((await threadOf(firm, (await find("4712"))[0].id)).at(-1).kind, "note");
+
+    const [owned] = await find("4712");
+    const solved = `id,state,email,created\n4712,solved,tom.baker@example.com,2026-03-03 16:02\n`;
+    assert.deepEqual(outcomes(await rowsOf("apply", "cases", solved)), ["changed"]);
+    const [{ state, subject, priority }] = await find("4712");
+    assert.deepEqual([state, subject, priority], ["closed", owned.subject, owned.priority]);
   });
 
   it("names the cause of each row that it refuses, and does without an owner who has left", async () => {
@@ -92,7 +107,8 @@ describe("an import", () => {
       ["2;Abierto;a@example.com;3/4/2026;;;", /year first/],
       ["3;waiting;a@example.com;2026-03-04;;;", /no state/],
       ["4;open;a@example.com;2026-03-04;Sales;;", /no queue 'Sales'/],
-      ["5;open;a@example.com;2026-03-04;;;Lock", /Road bike, Helmet/],
+      ["5;open;a@example.com;2026-03-04;;;Lock", /^new$/],
+      ["7;open;;2026-03-04;;;", /no customer/],
       ["6;open;a@example.com;2999-03-04;;;", /future/],
     ];
     const lines = [
@@ -103,6 +119,16 @@ describe("an import", () => {
     assert.equal(rows.length, table.length);
     for (const [at, outcome] of outcomes(rows).entries()) assert.match(outcome, table[at][1]);
     assert.match(rows[0].notes[0].message, /no owner/);
+    assert.match(rows[5].notes[0].message, /'Lock' does not fit Product/);
+  });
+
+  it("runs no rule for the time that a case has spent in its state elsewhere", async () => {
+    const trigger = { kind: "time_passed", state: "pending", after_s: 1 };
+    const rule = await saveRule(firm, trigger, [{ kind: "state", state: "solved", reminder_s: 0 }]);
+    const cases = [{ external_id: "ZD-2", state: "pending", customer_name: "Uma", created_at: Date.now() - 1_000 }];
+    const [{ stored }] = await firm.admin.call("cases/import", { touchpoint, cases });
+    assert.equal((await settledCase(firm, stored.id)).state, "pending");
+    await firm.admin.call("rules/delete", { id: rule });
   });
 
   it("takes a message without an author for the request only if it began the case", async () => {

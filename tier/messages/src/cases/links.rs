@@ -54,7 +54,7 @@ pub async fn link(tx: &mut Tx, one: &CaseId, other: &CaseId, is_linked: bool) ->
 /// The cases that one is linked to, by number.
 pub async fn linked(db: &Db, id: &CaseId) -> Result<Vec<Case>> {
     let ids: Vec<CaseId> = db.all("SELECT other FROM case_link WHERE case_id = $1", args![id]).await?;
-    let mut cases = if ids.is_empty() { Vec::new() } else { locking::several(db, &ids).await? };
+    let mut cases = locking::several(db, &ids).await?;
     cases.sort_by_key(|case| case.number);
     Ok(cases)
 }

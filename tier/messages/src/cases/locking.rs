@@ -5,6 +5,7 @@
 //! the threads.
 
 use crate::base::ids::CaseId;
+use crate::base::limits;
 use crate::cases::row::Case;
 use crate::conversations::activity;
 use crate::conversations::conversation_row::Conversation;
@@ -46,8 +47,29 @@ pub async fn numbered(db: &Db, account: &str, number: i64) -> Result<Option<Case
     }
 }
 
+/// The case that was imported with this id of another system. It may have been merged since.
+pub async fn imported(db: &Db, domain: &str, external_id: &str) -> Result<Option<Case>> {
+    let sql = format!("{} WHERE domain = $1 AND external_id = $2 AND external_id <> ''", select());
+    db.one(&sql, args![domain, limits::name("id", external_id)?]).await
+}
+
+/// The cases of a domain that people may mean by a number: the one that has it, and the one that had it in another system.
+pub async fn meant_by(db: &Db, account: &str, domain: &str, number: i64) -> Result<Vec<Case>> {
+    let old = match imported(db, domain, &number.to_string()).await? {
+        Some(case) if !case.merged_into.is_empty() => find(db, &case.merged_into).await?,
+        found => found,
+    };
+    let mut cases = Vec::from_iter(numbered(db, account, number).await?.into_iter().chain(old));
+    cases.dedup_by(|one, other| one.id == other.id);
+    cases.retain(|case| case.domain == domain);
+    Ok(cases)
+}
+
 /// Those of some cases that exist, in no order.
-pub(crate) async fn several(db: &Db, ids: &[CaseId]) -> Result<Vec<Case>> {
+pub async fn several(db: &Db, ids: &[CaseId]) -> Result<Vec<Case>> {
+    if ids.is_empty() {
+        return Ok(Vec::new());
+    }
     db.all(&format!("{} WHERE id {}", select(), db.dialect.is_in("$1")), vec![Value::array(ids)]).await
 }
 

@@ -15,10 +15,11 @@
 //! | `ownership`, `inboxes`, [`taking`] | who owns a case, where it is listed, and how an agent takes it |
 //! | [`place`], [`place_facts`], [`check`] | the rule that no case is lost, and its check |
 //! | [`actions`], [`relations`], [`links`], [`side_conversations`], `removal`, [`bulk`] | what staff and rules do with cases |
+//! | [`opening`], [`replies`] | how another system opens a case, and writes in one |
 //! | [`drafts`], [`notices`] | unsent replies, and e-mails to staff |
 //! | [`timers`] | warnings, missed deadlines and reminders |
 //! | [`lists`] | lists, the inbox, saved views and the backlog by age |
-//! | [`backfill`], [`import`], `erasure` | cases of earlier releases and of other systems, and their deletion |
+//! | [`backfill`], `erasure` | cases of earlier releases, and the deletion of cases |
 
 pub mod actions;
 pub mod backfill;
@@ -31,13 +32,13 @@ pub mod detaching;
 pub mod drafts;
 pub(crate) mod erasure;
 pub(crate) mod history;
-pub mod import;
 pub(crate) mod inboxes;
 pub mod links;
 pub mod lists;
 pub mod locking;
 pub(crate) mod metrics;
 pub mod notices;
+pub mod opening;
 pub(crate) mod ownership;
 pub(crate) mod participants;
 pub mod place;
@@ -49,6 +50,7 @@ pub mod recalculation;
 pub mod relations;
 pub(crate) mod removal;
 mod reopening;
+pub mod replies;
 pub(crate) mod returning;
 pub mod row;
 pub mod settings;

@@ -80,7 +80,7 @@ pub(crate) async fn for_rules(db: &Db, conversation: &Conversation) -> Result<Ve
 }
 
 /// The valid ones of some addresses, each once, without the customer's and those of the account's mailboxes.
-async fn without_own(
+pub(crate) async fn without_own(
     db: &Db,
     config: &TouchpointConfig,
     details: &Details,

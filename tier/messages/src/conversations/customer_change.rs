@@ -53,7 +53,12 @@ async fn mailbox(db: &Db, thread: &Thread) -> Result<TouchpointConfig> {
 
 /// A thread is encrypted with its contact's key. So it moves to a new contact with a copy of that key, and that contact
 /// is merged into the customer.
-async fn move_thread(tx: &mut Tx, thread: &Thread, customer: &ContactId, name: &str) -> Result<Thread> {
+pub(crate) async fn move_thread(
+    tx: &mut Tx,
+    thread: &Thread,
+    customer: &ContactId,
+    name: &str,
+) -> Result<Thread> {
     let former = contacts::get(tx, &thread.contact).await?;
     let contact = contacts::create(tx, &former.account, Some(&former)).await?;
     tx.run("UPDATE contact SET unverified_name = $2 WHERE id = $1", args![contact, name]).await?;

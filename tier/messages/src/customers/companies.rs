@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeSet, HashMap};
 
 const COMPANIES_MAX: usize = 100_000;
-const DOMAINS_MAX: usize = 20;
+pub(crate) const DOMAINS_MAX: usize = 20;
 
 /// A company.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
@@ -56,7 +56,16 @@ pub async fn get(db: &Db, account: &str, id: &str) -> Result<Company> {
     row.ok_or(Error::Unknown("company"))?.decrypt(db)
 }
 
-/// The same for a change: no other transaction can change the company until this one ends.
+/// Those of some companies that exist, in no order.
+pub async fn several(db: &Db, ids: &[String]) -> Result<Vec<Company>> {
+    if ids.is_empty() {
+        return Ok(Vec::new());
+    }
+    let sql = format!("{SELECT} WHERE id {}", db.dialect.is_in("$1"));
+    db.all::<Row>(&sql, vec![Value::array(ids)]).await?.into_iter().map(|row| row.decrypt(db)).collect()
+}
+
+/// As [`get`], for a change: no other transaction can change the company until this one ends.
 pub async fn lock(tx: &Tx, account: &str, id: &str) -> Result<Company> {
     tx.exclusively(&format!("companies {account}")).await?;
     get(tx, account, id).await
@@ -181,22 +190,23 @@ pub async fn save(tx: &Tx, account: &str, company: Company) -> Result<String> {
     Ok(id)
 }
 
-/// Accepts `example.com`, `@Example.com`, `ana@example.com` and `https://www.example.com/`.
 fn read_domains(typed: &[String]) -> Result<BTreeSet<String>> {
     limits::count("e-mail domains", typed.len(), DOMAINS_MAX)?;
-    let read = |typed: &str| {
-        let host = typed.trim().trim_end_matches('/').rsplit(['@', '/']).next().unwrap_or_default();
-        let address = Address::read(Kind::Email, &format!("a@{}", host.trim_start_matches("www.")), "");
-        address.map(|address| domain_of(&address.normal).to_owned()).map_err(|_| {
-            let typed = format!("{typed:.80}");
-            Error::invalid(wording!(
-                "company_bad_domain",
-                "'{typed}' is not an e-mail domain, such as example.com",
-                typed
-            ))
-        })
-    };
-    typed.iter().filter(|typed| !typed.trim().is_empty()).map(|typed| read(typed)).collect()
+    typed.iter().filter(|typed| !typed.trim().is_empty()).map(|typed| read_domain(typed)).collect()
+}
+
+/// Accepts `example.com`, `@Example.com`, `ana@example.com` and `https://www.example.com/`.
+pub(crate) fn read_domain(typed: &str) -> Result<String> {
+    let host = typed.trim().trim_end_matches('/').rsplit(['@', '/']).next().unwrap_or_default();
+    let address = Address::read(Kind::Email, &format!("a@{}", host.trim_start_matches("www.")), "");
+    address.map(|address| domain_of(&address.normal).to_owned()).map_err(|_| {
+        let typed = format!("{typed:.80}");
+        Error::invalid(wording!(
+            "company_bad_domain",
+            "'{typed}' is not an e-mail domain, such as example.com",
+            typed
+        ))
+    })
 }
 
 fn domain_of(address: &str) -> &str {

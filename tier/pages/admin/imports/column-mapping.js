@@ -40,6 +40,7 @@ const MEANINGS = {
     "state",
     "name",
     "email",
+    "phone",
     "created",
     "updated",
     "queues",

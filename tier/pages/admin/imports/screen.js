@@ -204,6 +204,8 @@ class Screen {
       "div",
       { class: "card padded stack", ondragover: (event) => event.preventDefault(), ondrop },
       h("p", "import-about", word("import_about", this.kind)),
+      this.kind === "cases" &&
+        h("p", {}, h("a", { href: "/manual/administer/changeover", target: "_blank" }, t("import_from_zendesk"))),
       h(
         "div",
         "bar import-actions",

@@ -231,11 +231,15 @@ export const staff = {
 
   // Cases
   "audit_action.cases/update": "Changed a case",
+  "audit_action.cases/create": "Opened a case through the API",
   "audit_action.cases/merge": "Merged two cases",
   "audit_action.cases/split": "Split a case",
   "audit_action.cases/link": "Linked or unlinked two cases",
   "audit_action.cases/save-view": "Saved a view of cases",
   "audit_action.cases/delete-view": "Deleted a view of cases",
+  "audit_action.companies/import": "Imported companies through the API",
+  "audit_action.contacts/import": "Imported contacts through the API",
+  "audit_action.cases/reserve-numbers": "Raised the numbers of new cases",
   "audit_action.cases/import": "Imported cases through the API",
   "audit_action.sla-policies/save": "Saved an SLA policy",
   "audit_action.sla-policies/move": "Moved an SLA policy",

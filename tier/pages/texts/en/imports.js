@@ -46,6 +46,7 @@ export const staff = {
   import_n_rows: { one: "Import {count} row", other: "Import {count} rows" },
   import_nothing_yet: "Nothing is stored yet.",
   import_nothing_to_do: "This file changes nothing.",
+  import_from_zendesk: "Coming from Zendesk? One command brings its tickets with their files.",
   import_bad_hint: "Invalid rows will be skipped.",
   import_bad_left: "The invalid rows were skipped. Correct them and import the whole file again.",
   import_done: "Imported {name}",

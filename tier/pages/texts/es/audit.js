@@ -232,11 +232,15 @@ export const staff = {
 
   // Cases
   "audit_action.cases/update": "Cambió un caso",
+  "audit_action.cases/create": "Abrió un caso mediante la API",
   "audit_action.cases/merge": "Fusionó dos casos",
   "audit_action.cases/split": "Dividió un caso",
   "audit_action.cases/link": "Vinculó o desvinculó dos casos",
   "audit_action.cases/save-view": "Guardó una vista de casos",
   "audit_action.cases/delete-view": "Eliminó una vista de casos",
+  "audit_action.companies/import": "Importó empresas mediante la API",
+  "audit_action.contacts/import": "Importó contactos mediante la API",
+  "audit_action.cases/reserve-numbers": "Elevó los números de los casos nuevos",
   "audit_action.cases/import": "Importó casos mediante la API",
   "audit_action.sla-policies/save": "Guardó una política de SLA",
   "audit_action.sla-policies/move": "Movió una política de SLA",

@@ -47,6 +47,7 @@ export const staff = {
   import_n_rows: { one: "Importar {count} fila", other: "Importar {count} filas" },
   import_nothing_yet: "Aún no se ha guardado nada.",
   import_nothing_to_do: "Este archivo no cambia nada.",
+  import_from_zendesk: "¿Vienes de Zendesk? Un solo comando trae sus tickets con sus archivos.",
   import_bad_hint: "Las filas con errores se omiten.",
   import_bad_left: "Las filas con errores se han omitido. Corrígelas e importa de nuevo el archivo entero.",
   import_done: "Se ha importado {name}",

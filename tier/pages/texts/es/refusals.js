@@ -41,6 +41,8 @@ export const refusals = {
   no_one_email: "Elige una de las direcciones de correo de este contacto, o añade una primero.",
   no_one_phone: "Elige uno de los teléfonos de este contacto, o añade uno primero.",
   no_phone: "«{typed}» no es un teléfono completo. Debe tener el formato +34 600 111 222.",
+  no_customer_email:
+    "Este caso no tiene el correo electrónico de su cliente. Escribe una nota o contacta con el cliente por otra vía.",
   no_recipient: "Falta el destinatario. Indica una dirección en «Para».",
   no_scheme: "{what}: debe empezar por https:// o http://.",
   no_template: "El proveedor no tiene aprobada esa plantilla. Elige otra.",
@@ -462,6 +464,13 @@ export const refusals = {
   import_no_state: "«{typed}» no es un estado. Escribe open, pending, on hold, solved o closed.",
   import_no_priority: "«{typed}» no es una prioridad. Escribe un número, o normal, high o urgent.",
   import_no_author: "«{typed}» no es un tipo de autor. Escribe customer, agent o note.",
+  import_no_customer: "El caso no tiene cliente. Indica una dirección de correo, un teléfono o un nombre.",
+  import_value_left_out: "«{value}» no cabe en {name}, y solo se conserva en el historial del caso.",
+  import_unseen_message:
+    "El cliente ha escrito allí desde que el caso se cambió aquí, y no se avisa a ningún agente. Revisa el caso.",
+  import_case_kept: "El caso se cambió aquí, así que su estado y sus demás valores se quedan como están.",
+  import_beyond_retention:
+    "Se eliminará pronto, porque este espacio de trabajo conserva las conversaciones {retention_days} días.",
   import_missing_author: "Un mensaje no tiene autor. Escribe customer, agent o note.",
   import_mailbox_not_ready: "El buzón aún se está configurando. Inténtalo de nuevo en un momento.",
   import_unclear_time: "«{typed}» no es una fecha clara. Escríbela con el año primero, como en 2026-03-04 09:15.",

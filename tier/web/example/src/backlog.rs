@@ -1,13 +1,13 @@
 //! The e-mail cases with which the example's backlog starts, and the SLA policies that give them deadlines.
 
 use super::company::{ACCOUNT, DOMAIN, MAILBOX, ORDERS, SUPPORT, VISITOR};
-use messages::cases::import::{self, ImportedCase, ImportedMessage};
 use messages::cases::policies;
 use messages::cases::policy::Policy;
 use messages::cases::state::State;
 use messages::content::message::Author;
 use messages::customers::companies::{self, Company};
 use messages::customers::custom_fields::{self, Field};
+use messages::imports::cases::{self as imports, ImportedCase, ImportedMessage};
 use messages::touchpoints::touchpoint_configs;
 use web_base::{Problem, Result, Tier};
 
@@ -49,12 +49,10 @@ pub(super) async fn write(tier: &Tier) -> Result {
 
     let mailbox = touchpoint_configs::get(&tier.store, MAILBOX).await?;
     let mailbox = mailbox.ok_or_else(|| Problem::unknown("touchpoint"))?;
-    let mut tx = tier.store.begin().await?;
     for index in 0..CASES {
-        let case = backlog.case(index, &topic, tx.now());
-        import::add(&mut tx, &mailbox, &case).await?;
+        imports::import(&tier.store, &mailbox, &backlog.case(index, &topic, tier.store.now())).await?;
     }
-    Ok(tx.commit().await?)
+    Ok(())
 }
 
 impl Backlog {
@@ -93,7 +91,7 @@ impl Backlog {
             priority: if request.topic == "Complaint" { 5 } else { 0 },
             fields: [(topic_field.to_owned(), request.topic.clone())].into(),
             messages,
-            updated_at: None,
+            ..ImportedCase::default()
         }
     }
 }

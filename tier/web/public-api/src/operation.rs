@@ -36,7 +36,9 @@ pub(crate) struct Operation {
 impl Operation {
     /// Whether its body holds files, and so may be large.
     pub(super) fn takes_files(&self) -> bool {
-        ["/configuration", "/flows/"].iter().any(|start| self.path.starts_with(start))
+        ["/configuration", "/flows/", "/imports/", "/cases/import"]
+            .iter()
+            .any(|start| self.path.starts_with(start))
     }
 
     /// The values of its path's parameters, if a request's path is its own.

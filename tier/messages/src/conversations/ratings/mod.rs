@@ -22,7 +22,7 @@ use reply::Reply;
 use std::ops::RangeInclusive;
 use std::sync::LazyLock;
 
-const SCORES: RangeInclusive<u8> = 1..=5;
+pub(crate) const SCORES: RangeInclusive<u8> = 1..=5;
 /// Time for the answer.
 const OPEN_MS: i64 = 7 * DAY_MS;
 /// For a customer who answers by a message.

@@ -3,7 +3,7 @@
 use crate::base::limits::Fields;
 use crate::customers::address::Address;
 use crate::encryption::Key;
-use crate::sql::Json;
+use crate::sql::{Json, Value};
 use crate::{ContactId, Db, Error, Result, Tx, Write};
 use serde::{Deserialize, Serialize};
 
@@ -134,6 +134,25 @@ pub async fn get(db: &Db, id: &ContactId) -> Result<Contact> {
     }
     let sql = format!("SELECT {} FROM contact WHERE id = $1", Contact::columns("contact"));
     db.one(&sql, args![id]).await?.ok_or(Error::Unknown("contact"))
+}
+
+/// The same for a transaction that gives it a thread. An erasure waits for that, and then finds the thread.
+pub(crate) async fn keep_from_erasure(tx: &Tx, id: &ContactId) -> Result<Contact> {
+    let (columns, locking) = (Contact::columns("contact"), tx.dialect.locking("FOR KEY SHARE"));
+    let sql = format!("SELECT {columns} FROM contact WHERE id = $1 {locking}");
+    tx.one(&sql, args![id]).await?.ok_or(Error::Unknown("contact"))
+}
+
+/// Those of some contacts that exist, each with its root.
+pub async fn roots(db: &Db, ids: &[ContactId]) -> Result<Vec<(ContactId, ContactId)>> {
+    if ids.is_empty() {
+        return Ok(Vec::new());
+    }
+    db.all(
+        &format!("SELECT id, root FROM contact WHERE id {}", db.dialect.is_in("$1")),
+        vec![Value::array(ids)],
+    )
+    .await
 }
 
 /// The root of a contact as staff see it: merged contacts fill its empty fields.

@@ -10,7 +10,7 @@ mod opt_out_keywords;
 mod provider_message;
 mod release;
 mod sender;
-mod size_limits;
+pub(crate) mod size_limits;
 mod statuses;
 mod thanks_after_close;
 mod thread_writing;

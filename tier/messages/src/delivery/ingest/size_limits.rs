@@ -22,7 +22,7 @@ pub(super) struct Fitted {
 }
 
 /// The start of a text, on one line.
-pub(super) fn line(text: &str) -> String {
+pub(crate) fn line(text: &str) -> String {
     limits::name("name", &format!("{text:.NAME_MAX$}")).unwrap_or_default()
 }
 
@@ -47,16 +47,35 @@ pub(super) async fn message(store: &Store, config: &TouchpointConfig, message: M
     for media in fitted.first(message.media) {
         fitted.add_media(store, &rules, media).await?;
     }
-    let has_only_html = message.text.trim().is_empty() && channels::html::fits(&message.html);
-    let text = if has_only_html { channels::html::to_text(&message.html) } else { message.text };
-    fitted.add_text(store, &text, &message.quote).await?;
-    fitted.add_html(store, &message.html).await?;
+    fitted.add_texts(store, &message.text, &message.quote, &message.html).await?;
     if let Some(Original { name, bytes }) = message.original.filter(|original| !original.bytes.is_empty()) {
         let Upload { file, blob } = Upload::of_part(store, name, &bytes).await?;
         fitted.draft.body.original = Some(file);
         fitted.draft.parts.push(Part { position: Part::ORIGINAL, blob });
     }
     Ok(fitted)
+}
+
+/// The content of a message from another system.
+pub(crate) struct Imported<'a> {
+    pub(crate) envelope: Option<Envelope>,
+    pub(crate) text: &'a str,
+    pub(crate) html: &'a str,
+    pub(crate) files: Vec<Upload>,
+    /// The names of the files that could not be had.
+    pub(crate) missing_files: &'a [String],
+}
+
+/// As [`message`], for such a message.
+pub(crate) async fn imported(store: &Store, content: Imported<'_>) -> Result<Draft> {
+    let mut fitted = Fitted { draft: Draft::default(), references: Vec::new() };
+    fitted.add_envelope(content.envelope.unwrap_or_default());
+    fitted.first(content.files).into_iter().for_each(|upload| fitted.attach(upload));
+    for name in fitted.first(content.missing_files.to_vec()) {
+        fitted.draft.body.files.push(File::missing(file_name(&name), Missing::Lost));
+    }
+    fitted.add_texts(store, content.text, "", content.html).await?;
+    Ok(fitted.draft)
 }
 
 /// Of a name that is too long, the end, which has its type.
@@ -97,6 +116,13 @@ impl Fitted {
         let references = email_replies::shortened(given.references).iter().map(|one| line(one)).collect();
         let envelope = Envelope { subject, from, from_name, reply_to, to, cc, bcc, id, references };
         self.draft.body.envelope = Some(envelope).filter(|envelope| *envelope != Envelope::default());
+    }
+
+    async fn add_texts(&mut self, store: &Store, text: &str, quote: &str, html: &str) -> Result {
+        let has_only_html = text.trim().is_empty() && channels::html::fits(html);
+        let text = if has_only_html { &channels::html::to_text(html) } else { text };
+        self.add_text(store, text, quote).await?;
+        self.add_html(store, html).await
     }
 
     async fn add_text(&mut self, store: &Store, text: &str, quote: &str) -> Result {

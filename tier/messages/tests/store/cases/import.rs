@@ -3,7 +3,7 @@
 use crate::harness::{DOMAIN, NOW, shops, touchpoint_config};
 use channels::Channel;
 use messages::accounts::cluster_config::{self, Kind, Resource};
-use messages::cases::import::{self, ImportedCase};
+use messages::imports::cases::{ImportedCase, import};
 use messages::sql::Json;
 use messages::touchpoints::touchpoint_configs;
 
@@ -20,7 +20,7 @@ async fn a_case_is_refused_until_the_queue_of_its_mailbox_is_known() {
             created_at: NOW,
             ..ImportedCase::default()
         };
-        let refusal = change!(shop, import::add(&mailbox, &case)).unwrap_err();
+        let refusal = import(&shop.store, &mailbox, &case).await.unwrap_err();
         assert!(refusal.to_string().contains("still being set up"), "{refusal}");
 
         let touchpoint = Resource {
@@ -31,7 +31,7 @@ async fn a_case_is_refused_until_the_queue_of_its_mailbox_is_known() {
             ..Resource::default()
         };
         change!(shop, cluster_config::save(&touchpoint)).unwrap();
-        change!(shop, import::add(&mailbox, &case)).unwrap();
+        import(&shop.store, &mailbox, &case).await.unwrap();
         assert_eq!(shop.lines("SELECT queue FROM support_case").await, ["queue_1_1"]);
     }
 }

@@ -8,7 +8,6 @@ use crate::harness::{DOMAIN, Shop};
 use messages::accounts::agent_statuses;
 use messages::accounts::cluster_config::Kind;
 use messages::cases::actions::Update;
-use messages::cases::import::{self, ImportedCase, ImportedMessage};
 use messages::cases::lists::{self, CaseFilter, CaseOrder};
 use messages::cases::place::Cause;
 use messages::cases::place_facts::Staffing;
@@ -18,6 +17,7 @@ use messages::cases::{bulk, check, locking, relations};
 use messages::content::message::Author;
 use messages::conversations::conversation::{Ending, Stage};
 use messages::conversations::routing_events::{self, Change, End};
+use messages::imports::cases::{ImportedCase, ImportedMessage, import};
 use messages::staff::absences::{self, Absence};
 use messages::staff::users;
 use messages::{DAY_MS, Error, Result};
@@ -243,7 +243,7 @@ impl Week {
                     messages: vec![message],
                     ..ImportedCase::default()
                 };
-                unless_refused(change!(self.office.shop, import::add(&self.office.mailbox, &case)))?;
+                unless_refused(import(&self.office.shop.store, &self.office.mailbox, &case).await)?;
             }
             Step::Bulk => {
                 let owner = Update { owner: Some(self.pick_agent().into()), ..Update::default() };

@@ -6,10 +6,11 @@ use crate::done;
 use messages::accounts::audit::changes::Target;
 use messages::base::limits;
 use messages::cases::actions::{self, Update};
-use messages::cases::import::{self, ImportedCase};
 use messages::cases::row::{Case, Removal};
 use messages::cases::side_conversations::{self, Question};
 use messages::cases::{links, notices, relations};
+use messages::imports::cases::{self as imports, ImportedCase};
+use messages::imports::{Imported, Outcome};
 use messages::organisation::rights::Right;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::{CaseId, ConversationId, transact, wording};
@@ -33,8 +34,8 @@ requests! {
     }
 
     pub struct MergeCases {
-        id: CaseId,
-        into: CaseId,
+        pub id: CaseId,
+        pub into: CaseId,
     }
 
     pub struct SplitCase {
@@ -71,11 +72,21 @@ requests! {
 }
 
 answers! {
+    /// What an import has stored.
+    pub(crate) struct ImportedCaseResult {
+        id: CaseId,
+        number: i64,
+        is_new: bool,
+        added_messages: usize,
+        /// What was left out or changed on the way.
+        warnings: Vec<String>,
+    }
+
     /// What has become of one of the cases to import.
     pub(crate) struct CaseImportOutcome {
         external_id: String,
         /// Absent if it was refused.
-        stored: Option<import::Stored>,
+        stored: Option<ImportedCaseResult>,
         /// The reason for the refusal.
         problem: String,
     }
@@ -121,7 +132,7 @@ pub(crate) async fn follow(caller: &Caller, FollowCase { id, is_following }: Fol
     Ok(Nothing {})
 }
 
-pub(crate) async fn merge(caller: &Caller, MergeCases { id, into }: MergeCases) -> Result<Nothing> {
+pub async fn merge(caller: &Caller, MergeCases { id, into }: MergeCases) -> Result<Nothing> {
     changeable(caller, &id).await?;
     // A merge lets the user read the other case, so it needs the right to change that or to read it already.
     if let Err(refusal) = changeable(caller, &into).await {
@@ -176,6 +187,14 @@ pub(crate) async fn ask(caller: &Caller, request: AskThirdParty) -> Result<Id<Co
     Ok(Id { id })
 }
 
+impl From<Imported> for ImportedCaseResult {
+    fn from(Imported { id, number, outcome, warnings, new_message_ids, .. }: Imported) -> Self {
+        let warnings = warnings.iter().map(ToString::to_string).collect();
+        let is_new = outcome == Outcome::Created;
+        Self { id: id.into(), number, is_new, added_messages: new_message_ids.len(), warnings }
+    }
+}
+
 /// Each case is stored or refused by itself, so a request can be repeated after any failure.
 pub(crate) async fn import(
     caller: &Caller,
@@ -185,12 +204,12 @@ pub(crate) async fn import(
     let mailbox = mailbox(caller, &touchpoint).await?;
     let mut outcomes = Vec::new();
     for case in cases {
-        let mut tx = caller.store().begin().await?;
-        let (stored, problem) = match import::add(&mut tx, &mailbox, &case).await.map_err(Problem::from) {
-            Ok(stored) => (tx.commit().await.map(|()| Some(stored))?, String::new()),
-            Err(problem) if problem.is_transient() => return Err(problem),
-            Err(problem) => (None, problem.to_string()),
-        };
+        let (stored, problem) =
+            match imports::import(caller.store(), &mailbox, &case).await.map_err(Problem::from) {
+                Ok(imported) => (Some(imported.into()), String::new()),
+                Err(problem) if problem.is_transient() => return Err(problem),
+                Err(problem) => (None, problem.to_string()),
+            };
         outcomes.push(CaseImportOutcome { external_id: case.external_id, stored, problem });
     }
     Ok(outcomes)

@@ -87,13 +87,12 @@ pub(crate) async fn list(caller: &Caller, request: CaseListRequest) -> Result<Ca
     }
     let mut page = lists::page(store, &user, &filter, order, offset).await?;
     if let Some(number) = case_number(&filter.search).filter(|_| offset == 0) {
-        let numbered =
-            locking::numbered(store, &user.account, number).await?.filter(|case| case.domain == user.domain);
-        if let Some(found) = lists::describe(store, Vec::from_iter(numbered)).await?.pop()
-            && is_found_by_number(caller, &user.own_queues, &found).await?
-        {
-            page.rows.retain(|row| row.case.id != found.case.id);
-            page.rows.insert(0, found);
+        let numbered = locking::meant_by(store, &user.account, &user.domain, number).await?;
+        for found in lists::describe(store, numbered).await?.into_iter().rev() {
+            if is_found_by_number(caller, &user.own_queues, &found).await? {
+                page.rows.retain(|row| row.case.id != found.case.id);
+                page.rows.insert(0, found);
+            }
         }
     }
     page.rows.iter_mut().for_each(|row| withhold(caller, &user.own_queues, row));

@@ -8,17 +8,19 @@ use super::report::Changes;
 use super::sheet::{Column, Record};
 use super::{Job, Part, Row, Step};
 use messages::accounts::domains;
-use messages::cases::import::{self, ImportedCase, ImportedMessage};
 use messages::content::message::Author;
+use messages::imports::Outcome;
+use messages::imports::cases::{self as imports, ImportedCase, ImportedMessage};
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use messages::wording;
 use tokio::time::{Instant, sleep};
 use web_base::{Problem, Result};
 
-/// A case with the messages of some rows, and those rows' places in the part.
+/// A case with the messages of its rows, and the places in the part of those that change something.
 struct Write<'a> {
     mailbox: &'a TouchpointConfig,
     case: ImportedCase,
+    is_new: bool,
     places: Vec<usize>,
 }
 
@@ -27,17 +29,14 @@ pub(super) async fn run(job: &Job<'_>, records: &[Record], step: Step, part: &mu
     let mut writes: Vec<Write<'_>> = Vec::new();
     for record in records {
         let mut row = Row::of(record);
-        match check_row(job, &names, record, &writes, &mut row).await {
-            Ok((mailbox, case)) if row.has_effect() => {
-                let write = Write { mailbox, case, places: vec![part.rows.len()] };
-                gather(&mut writes, write).or_else(|problem| row.refuse(problem))?;
-            }
+        match add_row(job, &names, record, &mut writes, &mut row).await {
+            Ok(write) if row.has_effect() => write.places.push(part.rows.len()),
             Ok(_) => {}
             Err(problem) => row.refuse(problem)?,
         }
         part.rows.push(row);
     }
-    for write in writes.iter().filter(|_| step == Step::Apply) {
+    for write in writes.iter().filter(|write| step == Step::Apply && !write.places.is_empty()) {
         if let Err(problem) = store(job, write).await {
             write.places.iter().try_for_each(|place| part.rows[*place].refuse(problem.clone()))?;
         }
@@ -45,58 +44,59 @@ pub(super) async fn run(job: &Job<'_>, records: &[Record], step: Step, part: &mu
     Ok(())
 }
 
-/// The first row of a case gives its values, and later ones add their messages.
-fn gather<'a>(writes: &mut Vec<Write<'a>>, write: Write<'a>) -> Result {
-    let Some(first) = writes.iter_mut().find(|other| other.case.external_id == write.case.external_id) else {
-        writes.push(write);
-        return Ok(());
-    };
-    if !first.case.customer_email.eq_ignore_ascii_case(&write.case.customer_email) {
-        return Err(import::other_customer().into());
-    }
-    first.case.messages.extend(write.case.messages);
-    first.places.extend(write.places);
-    Ok(())
-}
-
 async fn store(job: &Job<'_>, write: &Write<'_>) -> Result {
-    let mut tx = job.store.begin().await?;
     let begun = Instant::now();
-    import::add(&mut tx, write.mailbox, &write.case).await?;
-    tx.commit().await?;
+    imports::import(job.store, write.mailbox, &write.case).await?;
     // Another process only polls for SQLite's lock, so it needs gaps in which to get it.
     sleep(begun.elapsed() / 2).await;
     Ok(())
 }
 
-async fn check_row<'a>(
+/// The first row of a case gives its values, and later ones add their messages.
+async fn add_row<'a, 'w>(
     job: &Job<'_>,
     names: &'a Names,
     record: &Record,
-    earlier: &[Write<'_>],
+    writes: &'w mut Vec<Write<'a>>,
     row: &mut Row,
-) -> Result<(&'a TouchpointConfig, ImportedCase)> {
+) -> Result<&'w mut Write<'a>> {
     record.check()?;
     let mailbox = names.mailbox(record.get(Column::Mailbox))?;
-    let case = read(job, names, record, &mut row.notes)?;
+    let mut case = read(job, names, record, &mut row.notes)?;
     row.name = super::shown::shown(format!("{} {}", case.external_id, case.subject).trim());
-    let missing = import::preview(job.store, mailbox, &case).await?;
-    let is_first_row =
-        missing.is_new && earlier.iter().all(|other| other.case.external_id != case.external_id);
-    if !is_first_row && missing.has_new_messages && record.get(Column::Author).is_empty() {
-        return Err(import::missing_author().into());
-    }
-
+    let earlier = writes.iter().position(|other| other.case.external_id == case.external_id);
     let mut changes = Changes::default();
-    if missing.is_new {
-        changes.compare("email", "", &case.customer_email);
-        changes.compare("state", "", case.state.word());
+    let (is_new, has_new_message) = match earlier.map(|place| &writes[place]) {
+        Some(first) if !first.case.customer_email.eq_ignore_ascii_case(&case.customer_email) => {
+            return Err(imports::other_customer().into());
+        }
+        Some(first) => {
+            (first.is_new, !imports::missing_messages(job.store, mailbox, &case).await?.is_empty())
+        }
+        None => {
+            let preview = imports::preview(job.store, mailbox, &case).await?;
+            row.notes.extend(preview.warnings.into_iter().map(Problem::wrong));
+            if preview.outcome == Outcome::Created {
+                changes.compare("email", "", &case.customer_email);
+            }
+            if preview.has_new_values {
+                changes.compare("state", "", case.state.word());
+            }
+            (preview.outcome == Outcome::Created, !preview.new_message_ids.is_empty())
+        }
+    };
+    if (earlier.is_some() || !is_new) && has_new_message && record.get(Column::Author).is_empty() {
+        return Err(imports::missing_author().into());
     }
-    for message in case.messages.iter().filter(|_| missing.has_new_messages) {
-        changes.compare("text", "", &message.text);
+    case.messages.retain(|_| has_new_message);
+    case.messages.iter().for_each(|message| changes.compare("text", "", &message.text));
+    row.outcome = changes.outcome(is_new);
+    match earlier {
+        Some(place) => writes[place].case.messages.extend(case.messages),
+        None => writes.push(Write { mailbox, case, is_new, places: Vec::new() }),
     }
-    row.outcome = changes.outcome(missing.is_new);
-    Ok((mailbox, case))
+    let place = earlier.unwrap_or(writes.len() - 1);
+    Ok(&mut writes[place])
 }
 
 fn read(job: &Job<'_>, names: &Names, record: &Record, notes: &mut Vec<Problem>) -> Result<ImportedCase> {
@@ -119,6 +119,7 @@ fn read(job: &Job<'_>, names: &Names, record: &Record, notes: &mut Vec<Problem>)
         state: cells::state(record.get(Column::State))?,
         customer_name: record.name(),
         customer_email: record.get(Column::Email).to_owned(),
+        customer_phone: record.get(Column::Phone).to_owned(),
         created_at,
         updated_at: time(Column::Updated)?,
         queue: names.queue(record.get(Column::Queues))?,
@@ -126,6 +127,7 @@ fn read(job: &Job<'_>, names: &Names, record: &Record, notes: &mut Vec<Problem>)
         priority: cells::priority(record.get(Column::Priority))?,
         fields: record.fields().map(|(name, value)| (name.to_owned(), value.to_owned())).collect(),
         messages: Vec::from_iter(message),
+        ..ImportedCase::default()
     })
 }
 
@@ -142,6 +144,7 @@ fn read_message(record: &Record, created_at: i64, sent_at: i64) -> Result<Option
         text: record.get(Column::Text).to_owned(),
         is_note,
         message_id: record.get(Column::MessageId).to_owned(),
+        ..ImportedMessage::default()
     };
     Ok(Some(message).filter(|message| !message.text.is_empty()))
 }

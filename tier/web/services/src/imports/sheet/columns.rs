@@ -128,6 +128,7 @@ const OF_CASES: Titles = &[
     (Column::State, "state status estado"),
     (Column::Name, "requester requestername customer cliente solicitante"),
     (Column::Email, "requesteremail customeremail contactemail correodelcliente"),
+    (Column::Phone, "phone requesterphone customerphone telefono telefonodelcliente"),
     (Column::Created, "created createdat createddate createdtime creado fechadecreacion"),
     (Column::Updated, "updated updatedat solvedat closedat actualizado"),
     (Column::Queues, "queue group cola grupo"),
