@@ -23,6 +23,8 @@
 //! | [`automations`] | rules, their runs, and connections to other systems |
 //! | [`quality`] | scorecards, and the reviews of agents' work |
 //! | [`reporting`] | the data that reports and the live view read |
+//! | [`imports`] | companies, contacts and cases from other systems |
+//! | [`change_feed`] | the changes by which other programs keep a copy |
 //! | [`maintenance`] | erasure, retention, backups and restores |
 //!
 //! The folders share one transaction, so they import each other. The modules within them form no import cycle, which
@@ -32,10 +34,12 @@ pub mod accounts;
 pub mod automations;
 pub mod base;
 pub mod cases;
+pub mod change_feed;
 pub mod content;
 pub mod conversations;
 pub mod customers;
 pub mod delivery;
+pub mod imports;
 pub mod lists;
 pub mod maintenance;
 pub mod organisation;

@@ -2,7 +2,8 @@
 
 use crate::schema::{self, Schema, Table};
 use crate::sql::{
-    Column, Connection, Database, FromRow, Purpose, Statement, Transaction, citus, marks, postgres, sqlite,
+    Column, Connection, Database, Dialect, FromRow, Purpose, Statement, Transaction, citus, marks, postgres,
+    sqlite,
 };
 use crate::{Bucket, Clock, Error, Location, Result, Write};
 use std::sync::Arc;
@@ -30,7 +31,7 @@ pub async fn copy(schema: &Schema, from: &Location, bucket: Option<&Bucket>, to:
     let version = schema.version(snapshot.as_ref()).await?;
     let target = to.connect(Purpose::Maintain).await?;
     let tx = begin_empty(schema, target.as_ref(), to, version).await?;
-    let rows = copy_tables(schema, snapshot.as_ref(), tx.as_ref(), version).await?;
+    let rows = copy_tables(schema, snapshot.as_ref(), (tx.as_ref(), target.dialect()), version).await?;
     drop(snapshot);
     if citus::placements(source.as_ref()).await? != placements {
         return Err(Error::conflict(
@@ -97,7 +98,8 @@ pub async fn relocate(schema: &Schema, from: &Location, to: &Location) -> Result
     let leaving = source.begin().await?;
     schema::lock(leaving.as_ref(), source.dialect()).await?;
     let tx = begin_empty(schema, target.as_ref(), to, schema.latest()).await?;
-    let rows = copy_tables(schema, leaving.as_ref(), tx.as_ref(), schema.latest()).await?;
+    let rows =
+        copy_tables(schema, leaving.as_ref(), (tx.as_ref(), target.dialect()), schema.latest()).await?;
     let row = values![name = MOVED, made_at = Clock::system().now(), detail = to.to_string()];
     Write::insert("mark", row).run_on(leaving.as_ref()).await?;
     tx.commit().await?;
@@ -157,19 +159,41 @@ async fn begin_empty(
 async fn copy_tables(
     schema: &Schema,
     from: &dyn Connection,
-    to: &dyn Connection,
+    (to, dialect): (&dyn Transaction, Dialect),
     version: usize,
 ) -> Result<usize> {
+    let triggers = remove_triggers(to, dialect).await?;
     let mut rows = 0;
     for table in schema.tables(version)? {
         let is_bulky = schema.bulky_tables.contains(&table.name.as_str());
         let limit = if is_bulky { BULKY_ROWS_PER_STATEMENT } else { ROWS_PER_STATEMENT };
         rows += copy_table(from, to, &table, limit).await?;
     }
+    for definition in triggers {
+        to.script(&definition).await?;
+    }
     if version >= MARKS_SINCE {
         to.query("DELETE FROM mark WHERE name = $1", args![MOVED]).await?;
     }
     Ok(rows)
+}
+
+/// A copied row is no change, so no trigger may act on it. Returns the statements that bring the triggers back.
+async fn remove_triggers(to: &dyn Transaction, dialect: Dialect) -> Result<Vec<String>> {
+    let sql = match dialect {
+        Dialect::Sqlite => "SELECT name, sql FROM sqlite_schema WHERE type = 'trigger'",
+        Dialect::Postgres => {
+            "SELECT tgname || ' ON ' || relname, pg_get_triggerdef(t.oid) FROM pg_trigger t JOIN pg_class c ON c.oid = tgrelid
+            WHERE NOT tgisinternal AND relnamespace = to_regnamespace(quote_ident(current_schema()))"
+        }
+    };
+    let mut definitions = Vec::new();
+    for row in to.query(sql, args![]).await? {
+        let (name, definition): (String, String) = FromRow::from_row(&mut row.into_iter())?;
+        to.script(&format!("DROP TRIGGER {name}")).await?;
+        definitions.push(definition);
+    }
+    Ok(definitions)
 }
 
 async fn copy_table(

@@ -14,6 +14,8 @@ import { messengerPage, whatsappLine } from "../harness/messaging/meta.js";
 import { digits, LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
 import { smsLine } from "../harness/messaging/twilio.js";
 import { cleanUp, SQLITE, serve, until } from "../harness/processes.js";
+import { assertEachChangeArrives } from "../integrations/change-feed.js";
+import { newKey } from "../integrations/rest-api.js";
 
 describe("on SQLite", () => {
   let server, account;
@@ -30,6 +32,11 @@ describe("on SQLite", () => {
     await desk.say(thread.id, text);
     return { desk, thread };
   }
+
+  it("the feed lists every kind of change", async () => {
+    const firm = await company(account);
+    await assertEachChangeArrives(firm, await newKey(account.web, firm));
+  });
 
   it("an app's conversation with a file is answered, ended, rated and erased", async () => {
     const firm = await company(account);

@@ -21,6 +21,7 @@ pub(super) const ALL: &[Index] = &[
     of_cases("support_case_removed", "(domain, removed_at) WHERE removal <> ''"),
     of_cases("support_case_removed_by_owner", "(owner, removal) WHERE removal <> ''"),
     of_cases("support_case_removed_by_queue", "(queue, removal) WHERE removal <> ''"),
+    of_cases("support_case_by_closing", "(domain, closes_at) WHERE closes_at IS NOT NULL"),
     Index { name: "audit_by_time", table: "audit", definition: "(account, made_at, id)" },
     Index { name: "audit_by_actor_id", table: "audit", definition: "(account, actor_id, made_at, id)" },
     Index { name: "audit_by_position", table: "audit", definition: "(account, position, id)" },

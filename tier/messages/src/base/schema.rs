@@ -303,6 +303,16 @@ pub static SCHEMA: Schema = Schema {
                 Script::Both(include_str!("../../migrations/unreleased/0045-checksums.sql")),
                 Script::Both(include_str!("../../migrations/unreleased/0045-sip-traces.sql")),
                 Script::Both(include_str!("../../migrations/unreleased/0045-leavers.sql")),
+                Script::Both(include_str!("../../migrations/unreleased/0045-imports.sql")),
+                Script::Both(include_str!("../../migrations/unreleased/0045-change-feed.sql")),
+                Script::Only(
+                    Dialect::Sqlite,
+                    include_str!("../../migrations/unreleased/0045-change-feed.sqlite.sql"),
+                ),
+                Script::Only(
+                    Dialect::Postgres,
+                    include_str!("../../migrations/unreleased/0045-change-feed.postgres.sql"),
+                ),
             ],
             backfills: &[request_texts::ENCRYPT_LEAVE, request_texts::ENCRYPT_SWAPS, scim_users::BACKFILL],
             oldest_reader: 45,

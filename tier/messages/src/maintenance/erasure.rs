@@ -124,6 +124,10 @@ const TABLES: &[(Link, &[&str])] = &[
     (Link::None, &["arrival"]),
     // These have fingerprints alone. An opt-out must outlast its contact.
     (Link::None, &["consent", "early_status", "auto_reply", "past_id", "daily_customer_use", "api_request"]),
+    // It keeps a later import from bringing the contact back. Its fingerprints of values depend on the contact's key.
+    (Link::None, &["imported_record"]),
+    // These have ids alone, and tell other programs of the erasure.
+    (Link::None, &["change_feed", "pending_change", "listed_change"]),
 ];
 
 /// Erases a contact and all that are merged with it: rows, files and keys.

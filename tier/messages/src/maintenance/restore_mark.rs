@@ -26,6 +26,10 @@ pub(crate) async fn write(tx: &dyn Connection, at: i64) -> Result {
     // A session or a link that was ended must not work again, and nothing tells which ones those are.
     tx.query("DELETE FROM session", args![]).await?;
     tx.query("DELETE FROM link", args![]).await?;
+    // A reader's copy may have changes that are lost here, so it must start again.
+    for table in ["change_feed", "pending_change", "listed_change"] {
+        tx.query(&format!("DELETE FROM {table}"), args![]).await?;
+    }
     // Their holders must go back to the stored cursors. A switchboard has none, and keeps its calls.
     let sql = "UPDATE lease SET holder = '', leased_until = CASE WHEN leased_until > $1 THEN $1 ELSE leased_until END
         WHERE kind <> 'switchboard'";

@@ -246,6 +246,15 @@ impl ThreadState {
         self.recent.push(Arc::new(StoredMessage { head, body, delivery: None }));
     }
 
+    /// Has the row of a conversation written if that is not the thread's last, so that the feed of changes lists it.
+    pub(crate) fn note_late_message(&mut self, id: &ConversationId) {
+        if *id != self.thread.conversation
+            && let Some(conversation) = self.conversation_mut(id)
+        {
+            conversation.word_changes += 1;
+        }
+    }
+
     pub(crate) fn set_delivery(&mut self, delivery: StoredDelivery) {
         match self.recent.iter_mut().find(|message| message.head.number == delivery.number) {
             Some(message) => Arc::make_mut(message).delivery = Some(delivery),

@@ -9,8 +9,8 @@ use messages::conversations::agent_actions;
 use messages::conversations::conversation::Ending;
 use messages::conversations::routing_events::{Change, End};
 use messages::customers::contacts;
-use messages::maintenance::erasure;
-use messages::{DAY_MS, Error, Location, SCHEMA, copy};
+use messages::maintenance::{erasure, restore};
+use messages::{DAY_MS, Error, Location, SCHEMA, change_feed, copy};
 use std::process::Command;
 use std::time::Duration;
 
@@ -56,6 +56,27 @@ async fn a_backup_is_one_whole_file_without_clear_text() {
             matches!(read(1).await, Err(Error::Unusable(_))),
             "an encrypted value decrypts in its own row alone"
         );
+    }
+}
+
+#[tokio::test]
+async fn a_copy_continues_the_feed_of_changes_and_a_restore_ends_it() {
+    for shop in shops().await {
+        shop.write("earlier", draft("hello")).await;
+        let mut page = change_feed::read(&shop.store, &shop.domain, None, 100).await.unwrap();
+        while page.has_more {
+            page = change_feed::read(&shop.store, &shop.domain, Some(page.next), 100).await.unwrap();
+        }
+        let location = shop.empty_location().await;
+        copy::copy(&SCHEMA, &shop.location, None, &location).await.unwrap();
+        let copied = shop.open_at(&location).await.unwrap();
+        let changes = async || change_feed::read(&copied, &shop.domain, Some(page.next.clone()), 100).await;
+        assert_eq!(changes().await.unwrap().records, []);
+        copied.write("UPDATE contact SET name = 'Ida'", Vec::new()).await.unwrap();
+        assert_eq!(changes().await.unwrap().records.len(), 1);
+
+        restore::mark(&location).await.unwrap();
+        assert!(matches!(changes().await, Err(Error::Refused { reason: "CURSOR_EXPIRED", .. })));
     }
 }
 

@@ -34,6 +34,8 @@ error_kinds! {
     CONFLICT = CONFLICT "conflict" "The present state forbids it: a name is taken, or a case is closed.";
     REQUEST_IN_PROGRESS = CONFLICT "request_in_progress"
         "A request with this `Idempotency-Key` is still running. Try again after `Retry-After`.";
+    CURSOR_EXPIRED = CONFLICT "cursor_expired"
+        "The changes after this cursor are no longer known. Start again without one, and with an empty copy.";
     INVALID_VALUE = UNPROCESSABLE_ENTITY "invalid_value"
         "A value has the right type but cannot be used: a wrong address, an unknown id or cursor, a text that is too long.";
     IDEMPOTENCY_KEY_REUSED = UNPROCESSABLE_ENTITY "idempotency_key_reused"
@@ -69,7 +71,13 @@ impl ErrorKind {
     }
 
     fn of(problem: &Problem) -> Self {
-        let own = [INVALID_REQUEST, METHOD_NOT_ALLOWED, REQUEST_IN_PROGRESS, IDEMPOTENCY_KEY_REUSED];
+        let own = [
+            INVALID_REQUEST,
+            METHOD_NOT_ALLOWED,
+            REQUEST_IN_PROGRESS,
+            CURSOR_EXPIRED,
+            IDEMPOTENCY_KEY_REUSED,
+        ];
         if let Some(kind) = own.into_iter().find(|kind| kind.code.eq_ignore_ascii_case(&problem.reason)) {
             return kind;
         }

@@ -198,6 +198,7 @@ async fn find_domains(tier: Arc<Tier>) -> Result {
 fn expire(tier: &Arc<Tier>) {
     clean_up(tier, "old commit times", |store| store.expire_last_commits().boxed());
     clean_up(tier, "old audit entries", |store| audit::expire(store).boxed());
+    clean_up(tier, "old changes", |store| messages::change_feed::expire(store).boxed());
     clean_up(tier, "old sign-in attempts", |store| login_attempts::expire(store).boxed());
     clean_up(tier, "old failures", |store| failures::expire(store).boxed());
     clean_up(tier, "old statuses", |store| sending::expire(store).boxed());
