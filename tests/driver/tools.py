@@ -36,6 +36,7 @@ NODE = Tool(
     dnf="nodejs npm",
     major_min=20,
 )
+JAVA = Tool("Java", ["java"], [Conda("openjdk=21")], apt="default-jre-headless", dnf="java-21-openjdk-headless")
 POSTGRESQL = Tool(
     "PostgreSQL",
     ["postgres", "initdb", "pg_ctl", "pg_basebackup", "pg_dump", "pg_restore", "psql"],

@@ -13,7 +13,7 @@ from . import jobs
 BASIC_TOOLS = [tools.CHROMIUM, tools.POSTGRESQL, tools.OPENSSL, tools.CURL, tools.PROCPS]
 _CHANGE_TOOLS = [*BASIC_TOOLS, tools.MAIL_SERVER, tools.OATHTOOL, tools.FAKETIME]
 _VOICE_TOOLS = [*BASIC_TOOLS, tools.PHONES, tools.IPROUTE, tools.TONE_DECODER, tools.TURN_SERVER, tools.NFTABLES]
-TOOLS = [*dict.fromkeys([*_CHANGE_TOOLS, *_VOICE_TOOLS, tools.FIREFOX, tools.PGBOUNCER, tools.MINIO])]
+TOOLS = [*dict.fromkeys([*_CHANGE_TOOLS, *_VOICE_TOOLS, tools.FIREFOX, tools.PGBOUNCER, tools.MINIO, tools.JAVA])]
 
 
 def web_tests(
