@@ -158,7 +158,9 @@ describe("an import from Zendesk", () => {
       const running = start();
       let isDone = false;
       zendesk.onRequest = async (request) => {
-        if (isDone || !(await condition(request)) || isDone) return otherwise(request);
+        // Until this run has printed something, a request may still be from the one that was killed.
+        const isDue = !isDone && running.output && (await condition(request));
+        if (!isDue || isDone) return otherwise(request);
         isDone = true;
         await interrupt(running);
       };
