@@ -58,16 +58,16 @@ CREATE TRIGGER tag_delete AFTER DELETE ON tag BEGIN
 END;
 
 CREATE TRIGGER contact_insert AFTER INSERT ON contact BEGIN
-  INSERT INTO pending_change SELECT domain, 'contact', column1, 0
-  FROM change_feed, (VALUES (NEW.id), (NEW.root)) WHERE account = NEW.account ON CONFLICT DO NOTHING;
+  INSERT INTO pending_change SELECT domain, 'contact', contact, 0
+  FROM change_feed, (SELECT NEW.id AS contact UNION SELECT NEW.root) WHERE account = NEW.account ON CONFLICT DO NOTHING;
 END;
 CREATE TRIGGER contact_update AFTER UPDATE OF name, link, properties, company, root ON contact BEGIN
-  INSERT INTO pending_change SELECT domain, 'contact', column1, 0
-  FROM change_feed, (VALUES (NEW.id), (NEW.root), (OLD.root)) WHERE account = NEW.account ON CONFLICT DO NOTHING;
+  INSERT INTO pending_change SELECT domain, 'contact', contact, 0
+  FROM change_feed, (SELECT NEW.id AS contact UNION SELECT NEW.root UNION SELECT OLD.root) WHERE account = NEW.account ON CONFLICT DO NOTHING;
 END;
 CREATE TRIGGER contact_delete AFTER DELETE ON contact BEGIN
-  INSERT INTO pending_change SELECT domain, 'contact', column1, 0
-  FROM change_feed, (VALUES (OLD.id), (OLD.root)) WHERE account = OLD.account ON CONFLICT DO NOTHING;
+  INSERT INTO pending_change SELECT domain, 'contact', contact, 0
+  FROM change_feed, (SELECT OLD.id AS contact UNION SELECT OLD.root) WHERE account = OLD.account ON CONFLICT DO NOTHING;
 END;
 CREATE TRIGGER contact_merge AFTER UPDATE OF root ON contact
   WHEN OLD.root <> NEW.root BEGIN

@@ -18,6 +18,7 @@ use crate::customers::{contacts, opt_outs};
 use crate::imports::outcome::{Imported, Outcome};
 use crate::imports::records::{self, Source};
 use crate::thread_cache::access as thread_cache;
+use crate::thread_cache::state::ConversationState;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{CaseId, ConversationId, DAY_MS, Db, Error, Result, Tx, new_id};
 
@@ -296,9 +297,10 @@ async fn stored_fingerprint(
     conversation: &Conversation,
     values: &Values,
 ) -> Result<String> {
-    let notes = thread_cache::read_conversation(tx, &conversation.id, |state| state.totals.notes).await?;
+    let read = |state: &ConversationState| (state.totals.notes, state.row.last_text);
+    let messages = thread_cache::read_conversation(tx, &conversation.id, read).await?;
     let is_listed = case.merged_into.is_empty() && case.removal == Removal::None;
-    let stored = serde_json::json!([values, notes, case.conversation_count, is_listed, case.reminder_at]);
+    let stored = serde_json::json!([values, messages, case.conversation_count, is_listed, case.reminder_at]);
     Ok(thread.key(tx)?.fingerprint(&stored.to_string()))
 }
 
