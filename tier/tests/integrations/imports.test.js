@@ -138,6 +138,9 @@ describe("an import through the REST API", () => {
     const { state, agent_id, priority, fields } = await api.post("/cases/import", { ...given, state: "pending" });
     assert.deepEqual([state, agent_id, priority, fields], ["pending", ana.agent, 5, { product: "Helmet" }]);
 
+    const { import_warnings } = await api.post("/cases/import", ticket({ fields: { Product: "Tricycle" } }));
+    assert.match(`${import_warnings}`, /'Tricycle' does not fit Product/);
+
     const forwarded = { ...given, customer_email: "writer@example.com" };
     assert.equal((await api.send("POST", "/cases/import", forwarded)).code, "conflict");
     assert.equal((await importOne("cases", { ...forwarded, created_at: daysAgo(2) })).outcome, "refused");

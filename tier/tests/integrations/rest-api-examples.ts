@@ -6,6 +6,8 @@ import * as api from "./centralita/index.js";
 type Print = (line: string) => void;
 type Page<Row> = { data: Row[]; nextCursor: string | null };
 
+let savedCursor: string | undefined;
+
 /** Yields the rows of all pages of a list. */
 async function* each<Row>(read: (cursor?: string) => Promise<Page<Row>>) {
   let page = await read();
@@ -20,6 +22,7 @@ async function* each<Row>(read: (cursor?: string) => Promise<Page<Row>>) {
 export function examples(url: string, key: string, print: Print) {
   const settings = new api.Configuration({ basePath: `${url}/api/v1`, accessToken: key });
   const cases = new api.CasesApi(settings);
+  const changes = new api.ChangesApi(settings);
   const configuration = new api.ConfigurationApi(settings);
   const contacts = new api.ContactsApi(settings);
   const conversations = new api.ConversationsApi(settings);
@@ -55,12 +58,17 @@ export function examples(url: string, key: string, print: Print) {
       print(`${contact.name} has the plan ${contact.fields?.plan}`);
     },
 
-    async "Archive the last day's transcripts"() {
-      const since = new Date(Date.now() - 86_400_000);
-      for await (const { id } of each((cursor) => conversations.listConversations({ list: "ended", since, cursor })))
-        for await (const message of each((cursor) => conversations.listMessages({ conversationId: id, cursor })))
-          if (message.kind === "message")
-            print(`${id} ${message.sentAt.toISOString().replace("T", " ")} ${message.author}: ${message.text}`);
+    async "Archive transcripts"() {
+      for (let hasMore = true; hasMore; ) {
+        const page = await changes.listChanges({ cursor: savedCursor });
+        for (const { id, conversation } of page.data) {
+          if (conversation?.state !== "ended") continue;
+          for await (const message of each((cursor) => conversations.listMessages({ conversationId: id, cursor })))
+            if (message.kind === "message")
+              print(`${id} ${message.sentAt.toISOString().replace("T", " ")} ${message.author}: ${message.text}`);
+        }
+        [savedCursor, hasMore] = [page.nextCursor, page.hasMore];
+      }
     },
 
     async "Tell waiting customers of an outage"() {

@@ -22,8 +22,9 @@ const CHECKS = {
     assert.equal((await firm.admin.call("contacts/search", { query: "Ida Berg" })).length, 1);
   },
 
-  async "Archive the last day's transcripts"(_, run) {
+  async "Archive transcripts"(_, run) {
     assert.match(await run(), /^\S+ \S+ \S+ customer: My helmet is too small\n$/);
+    assert.equal(await run(), "");
   },
 
   async "Tell waiting customers of an outage"(firm, run) {

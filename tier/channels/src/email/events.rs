@@ -140,6 +140,16 @@ fn alias(from: &Sender, id: &str) -> String {
     }
 }
 
+/// The aliases by which a reply finds an e-mail that another system has sent or received: that of a verified sender, and
+/// those of its participants.
+#[must_use]
+pub fn aliases_of_imported(id: &str, participants: &[&String]) -> Vec<String> {
+    let unverified =
+        participants.iter().map(|address| Sender { address: (*address).clone(), ..Sender::default() });
+    let verified = Sender { is_verified: true, ..Sender::default() };
+    unverified.chain([verified]).map(|from| alias(&from, id)).collect()
+}
+
 /// A key for detecting duplicates, which ignores the headers that servers add on the way. `Message-ID` alone is not
 /// enough, because some programs reuse it.
 fn identity(mail: &Mail, raw: &[u8]) -> String {

@@ -19,6 +19,7 @@ pub mod simulated;
 pub mod smtp;
 mod thread_token;
 
+pub use events::aliases_of_imported;
 pub use rate_limits::throttle;
 pub use smtp::system_mailer::{AttachedFile, PendingEmail, RichMail, SystemMailer};
 

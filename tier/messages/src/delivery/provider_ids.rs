@@ -107,8 +107,12 @@ impl ProviderId {
         let (recent, id) = (tx.memory::<RecentIds>(), self.0.clone());
         let place = Place { thread: thread.clone(), number };
         tx.after_commit(move || recent.set(id, Some(place)));
-        let insert = Write::insert("provider_id", values![id = self.0, thread, number]);
-        insert.on_conflict_ignore().within("id").run(tx).await
+        self.insert(thread, number).run(tx).await
+    }
+
+    /// The write of [`Self::bind`] alone, for an id that no transaction needs soon.
+    pub(crate) fn insert(&self, thread: &ThreadId, number: i64) -> Write {
+        Write::insert("provider_id", values![id = self.0, thread, number]).on_conflict_ignore().within("id")
     }
 
     pub(crate) async fn forget(&self, tx: &Tx) -> Result {

@@ -56,9 +56,10 @@ fn every_change_is_audited_and_every_post_can_be_replayed() {
             !matches!(operation.method, Method::Get | Method::Upload) && operation.id != "plan_configuration";
         let is_export = ["export_configuration", "export_contact"].contains(&operation.id);
         assert_eq!(is_audited, is_change || is_export, "{}", operation.id);
+        // An import knows each record by its id, so it can be repeated as it is.
         assert_eq!(
             operation.replay.is_some(),
-            is_change && operation.method == Method::Post,
+            is_change && operation.method == Method::Post && operation.group != "Imports",
             "{}",
             operation.id
         );

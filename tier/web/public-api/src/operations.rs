@@ -198,7 +198,7 @@ pub(super) static OPERATIONS: &[Operation] = operations! {
             CHANGE_CONVERSATIONS, Always("cases/create", &["touchpoint_id"]) => case_opening::open, replay cases::read;
         import_case: Post "/cases/import" 200, "Import a case from another system",
             IMPORT_CASES, Always("cases/import", &["touchpoint_id"])
-            => imports::cases::import_one, replay imports::cases::read;
+            => imports::cases::import_one, replay cases::read;
         get_case: Get "/cases/{case_id}" 200, "Get a case, or the one that it was merged into",
             READ_CONVERSATIONS, Never => cases::get;
         update_case: Patch "/cases/{case_id}" 200, "Change, assign or solve a case",

@@ -9,6 +9,7 @@ use crate::delivery::ingest::size_limits::{self, line};
 use crate::delivery::provider_ids::ProviderId;
 use crate::sql::Value;
 use crate::{Db, Result, Store, ThreadId, Tx};
+use channels::email::aliases_of_imported;
 use channels::incoming::Envelope;
 use std::collections::BTreeSet;
 
@@ -127,11 +128,14 @@ async fn add_one(
 /// Lets a reply that names a `Message-ID` find a message, unless that id is known already.
 pub(super) async fn bind(tx: &Tx, thread: &Thread, message_id: &str, number: i64) -> Result {
     let id = bare_id(message_id);
-    let provider_id = ProviderId::new(tx, &thread.touchpoint, id);
-    if id.is_empty() || number == 0 || provider_id.find(tx).await?.is_some() {
+    if id.is_empty() || number == 0 {
         return Ok(());
     }
-    provider_id.bind(tx, &thread.id, number).await
+    let details = thread.details(tx)?;
+    let participants = Vec::from_iter(details.copies.iter().chain([&details.reply_to]));
+    let insert =
+        |alias: String| ProviderId::new(tx, &thread.touchpoint, &alias).insert(&thread.id, number).uncached();
+    tx.apply_all(aliases_of_imported(id, &participants).into_iter().map(insert).collect()).await
 }
 
 /// Adds a line to the history, unless it has the same one. True if it has added it.

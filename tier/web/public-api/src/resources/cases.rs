@@ -58,6 +58,8 @@ outputs! {
         due_at: Option<Time>,
         /// The time at which it opens again by itself, if it is pending or on hold.
         reopens_at: Option<Time>,
+        /// Only in the answer of `import_case`: what was left out or changed on the way, for people.
+        import_warnings: Option<Vec<String>>,
     }
 }
 
@@ -169,7 +171,14 @@ impl From<CaseRow> for Case {
             state_changed_at: Time(case.state_since),
             due_at: case.due_at.map(Time),
             reopens_at: case.reminder_at.map(Time),
+            import_warnings: None,
         }
+    }
+}
+
+impl Case {
+    pub(super) fn with_import_warnings(self, warnings: Vec<String>) -> Self {
+        Self { import_warnings: Some(warnings), ..self }
     }
 }
 

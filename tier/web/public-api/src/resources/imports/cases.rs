@@ -3,10 +3,9 @@
 use super::{ImportResults, each};
 use crate::call::Call;
 use crate::errors::unknown_reference;
-use crate::operation::Identified;
 use crate::resources::cases::{self, Case, CaseState};
 use crate::resources::files;
-use crate::values::{FieldChanges, Optional, Time, choices, inputs, outputs};
+use crate::values::{FieldChanges, Optional, Time, choices, inputs};
 use messages::content::message::Author;
 use messages::imports::cases::{self as stored, Rating};
 use web_base::Result;
@@ -34,6 +33,7 @@ inputs! {
         external_id: String,
         /// Its number there. It keeps this number unless another case has it.
         #[serde(default)]
+        #[schemars(range(max = u32::MAX))]
         number: Optional<u32>,
         /// The mailbox through which its customer is answered.
         touchpoint_id: String,
@@ -124,22 +124,6 @@ inputs! {
     }
 }
 
-outputs! {
-    /// The case as it is now.
-    pub(crate) struct CaseWithWarnings {
-        #[serde(flatten)]
-        case: Case,
-        /// What was left out or changed on the way, for people. A repeated request has none.
-        warnings: Vec<String>,
-    }
-}
-
-impl Identified for CaseWithWarnings {
-    fn id(&self) -> String {
-        self.case.id()
-    }
-}
-
 impl ImportedMessage {
     fn into_stored(self, call: &Call) -> Result<stored::ImportedMessage> {
         Ok(stored::ImportedMessage {
@@ -205,14 +189,10 @@ pub(crate) async fn import_several(call: &Call, given: ImportedCases) -> Result<
 }
 
 /// The values that a later import leaves out stay.
-pub(crate) async fn import_one(call: &Call, given: ImportedCase) -> Result<CaseWithWarnings> {
+pub(crate) async fn import_one(call: &Call, given: ImportedCase) -> Result<Case> {
     let mailbox = changes::mailbox(&call.caller, &given.touchpoint_id).await?;
     let case = given.into_stored(call, false)?;
     let imported = stored::import(call.store(), &mailbox, &case).await.map_err(unknown_reference)?;
     let warnings = imported.warnings.iter().map(ToString::to_string).collect();
-    Ok(CaseWithWarnings { warnings, ..read(call, &imported.id).await? })
-}
-
-pub(crate) async fn read(call: &Call, id: &str) -> Result<CaseWithWarnings> {
-    Ok(CaseWithWarnings { case: cases::read(call, id).await?, warnings: Vec::new() })
+    Ok(cases::read(call, &imported.id).await?.with_import_warnings(warnings))
 }

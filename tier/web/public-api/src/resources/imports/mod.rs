@@ -54,6 +54,7 @@ outputs! {
 inputs! {
     pub(crate) struct CaseNumbers {
         /// New cases get higher numbers than this, so that imported ones can keep theirs. It cannot be lowered.
+        #[schemars(range(max = u32::MAX))]
         last_case_number: u32,
     }
 }
