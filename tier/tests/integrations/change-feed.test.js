@@ -5,7 +5,7 @@ import { randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { agentAtDesk, DAY_MS, simulatedMailbox } from "../harness/cases/company.js";
+import { agentAtDesk, DAY_MS, MINUTE_MS, simulatedMailbox } from "../harness/cases/company.js";
 import { company, persist } from "../harness/company.js";
 import { assignment } from "../harness/organisation.js";
 import { folder, launch, needsPostgres, postgresProgram, until } from "../harness/processes.js";
@@ -134,26 +134,28 @@ describe("the feed of changes", needsPostgres, () => {
 
   it("lists a case that closes by itself, and refuses a cursor whose changes are forgotten", async () => {
     const firm = await company(account);
-    const api = await newKey(account.web, firm, undefined, 365);
-    const solved = await api.post("/cases/import", importedCase(await simulatedMailbox(firm), { state: "solved" }));
+    const api = await newKey(account.web, firm);
+    await firm.admin.call("settings/save", { settings: { cases: { reopen_days: 1 } } });
+    const created_at = new Date(Date.now() - DAY_MS + 2 * MINUTE_MS).toISOString();
+    const given = importedCase(await simulatedMailbox(firm), { state: "solved", created_at, messages: [] });
+    const { id } = await api.post("/cases/import", given);
     const [reader, sleeper] = [copyKeptBy(api.get), copyKeptBy(api.get)];
     await Promise.all([reader.catchUp(), sleeper.catchUp()]);
-    async function advanceTo(days) {
-      writeFileSync(env.TEST_CLOCK_FILE, `${days * DAY_MS}`);
-      await settleWith({ notBefore: Date.now() + days * DAY_MS }, account.web);
-    }
-    const refusal = async ({ cursor }) => (await api.send("GET", `/changes?cursor=${cursor}`)).code;
-
-    await advanceTo(20);
+    writeFileSync(env.TEST_CLOCK_FILE, `${3 * MINUTE_MS}`);
+    await settleWith({ notBefore: Date.now() + 3 * MINUTE_MS, domains: [firm.domain] }, account.web);
     await reader.catchUp();
-    assert.equal(reader.records.get(`case ${solved.id}`).state, "closed");
-    await advanceTo(45);
+    const states = [sleeper, reader].map(({ records }) => records.get(`case ${id}`).state);
+    assert.deepEqual(states, ["solved", "closed"]);
+
+    const refusal = async ({ cursor }) => (await api.send("GET", `/changes?cursor=${cursor}`)).code;
+    const ofDomain = `WHERE domain = '${firm.domain}'`;
+    sql(`UPDATE listed_change SET listed_at = listed_at - ${31 * DAY_MS} ${ofDomain}`);
     await api.post("/contacts", { name: "Uma" });
     await reader.catchUp();
-    await advanceTo(55);
+    await firm.settle();
     assert.deepEqual([await refusal(reader), await refusal(sleeper)], [undefined, "cursor_expired"]);
-    await advanceTo(90);
-    assert.equal(sql("SELECT COUNT(*) FROM change_feed UNION SELECT COUNT(*) FROM listed_change"), "0");
-    assert.equal(await refusal(reader), "cursor_expired");
+    sql(`UPDATE change_feed SET read_at = read_at - ${31 * DAY_MS} ${ofDomain}`);
+    await firm.settle();
+    assert.deepEqual([await refusal(reader), sql(`SELECT id FROM listed_change ${ofDomain}`)], ["cursor_expired", ""]);
   });
 });

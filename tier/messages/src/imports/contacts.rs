@@ -81,11 +81,14 @@ pub async fn import(store: &Store, domain: &Domain, given: &ImportedContact) -> 
     // The name of a contact that an unverified e-mail has made is only that e-mail's claim.
     let present_name = if present.contact.is_provisional { "" } else { &present.contact.name };
     let here = values(present_name, &present.company, &present.addresses, &present.fields);
+    let is_new_record = record.is_none();
     let last = record.map(|record| record.last_values.0).unwrap_or_default();
     let comparison =
         Comparison::new(&contact.key(&tx)?, &last, &here, &values(&name, &company, &usable, &fields));
     apply(&mut tx, &present, &usable, &comparison).await?;
-    source.save(&tx, &contact.id, comparison.last_values.clone()).await?;
+    if is_new_record || comparison.last_values != last {
+        source.save(&tx, &contact.id, comparison.last_values.clone()).await?;
+    }
     tx.commit().await?;
     Ok(comparison.into_result(contact.root.to_string(), is_new, warnings))
 }

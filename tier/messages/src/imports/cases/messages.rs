@@ -133,8 +133,7 @@ pub(super) async fn bind(tx: &Tx, thread: &Thread, message_id: &str, number: i64
     }
     let details = thread.details(tx)?;
     let participants = Vec::from_iter(details.copies.iter().chain([&details.reply_to]));
-    let insert =
-        |alias: String| ProviderId::new(tx, &thread.touchpoint, &alias).insert(&thread.id, number).uncached();
+    let insert = |alias: String| ProviderId::new(tx, &thread.touchpoint, &alias).insert(&thread.id, number);
     tx.apply_all(aliases_of_imported(id, &participants).into_iter().map(insert).collect()).await
 }
 

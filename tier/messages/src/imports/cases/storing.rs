@@ -142,6 +142,7 @@ impl<'a> Import<'a> {
             )));
         }
         let contact = self.customer.find_or_create(tx, &mailbox.account).await?;
+        let own_number = self.own_number(tx).await?;
         let Values { subject, reply_to, copies, .. } = self.values.clone();
         let details = Details { subject, reply_to, copies, ..Details::default() };
         let mut thread = threads::create(tx, &new_id(), &mailbox.touchpoint, &contact.id, &details).await?;
@@ -151,7 +152,7 @@ impl<'a> Import<'a> {
             conversation::insert(tx, &mut thread, domain, channel, Origin::Inbound, given.created_at).await?;
         threads::change(tx, &thread.id, |row| row.open = false).await?;
 
-        let mut case = match self.own_number(tx).await? {
+        let mut case = match own_number {
             Some(number) => tracking::numbered_case(tx, &thread, &conversation, number).await?,
             None => tracking::new_case(tx, &thread, &conversation).await?,
         };

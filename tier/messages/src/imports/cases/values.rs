@@ -159,11 +159,12 @@ impl Values {
 
     /// Stores the tags, without the reporting data that a tag usually adds.
     pub(super) async fn set_tags(&self, tx: &Tx, conversation: &Conversation, former: &Self) -> Result {
-        for name in former.tags.difference(&self.tags) {
-            Write::delete("tag", values![conversation = conversation.id, name]).run(tx).await?;
-        }
-        let insert = |name| Write::insert("tag", values![conversation = conversation.id, name]);
-        tx.apply_all(self.tags.difference(&former.tags).map(insert).collect()).await
+        let row = |name| values![conversation = conversation.id, name];
+        let removed = former.tags.difference(&self.tags).map(|name| Write::delete("tag", row(name)));
+        let added = self.tags.difference(&former.tags).map(|name| Write::insert("tag", row(name)));
+        tx.apply_all(removed.chain(added).map(Write::uncached).collect()).await?;
+        let tags = self.tags.iter().cloned().collect();
+        thread_cache::change_conversation(tx, &conversation.id, |state| state.tags = tags).await
     }
 }
 
