@@ -5424,13 +5424,14 @@ assigned: Array<ImportAssignment>,
 entry: string, };
 
 /**
- * A case as another system had it.
+ * A case as another system had it. Only the REST API sets the values that are skipped here.
  */
 type ImportedCase = {
 /**
- * Its id there. If the workspace has this id already, only the messages that it lacks are added.
+ * Its id there. If the workspace has this id already, the messages that it lacks are added, and its values are
+ * updated unless it was changed here.
  */
-external_id: string, subject: string, state: CaseState, customer_name: string, customer_email: string, created_at: number,
+external_id: string, subject: string, state: CaseState, customer_name: string, customer_email: string, customer_phone: string, created_at: number,
 /**
  * When it entered its state; by default, the time of its last message.
  */
@@ -5447,7 +5448,11 @@ owner: string, priority: number, fields: { [key in string]: string }, messages: 
 /**
  * What an import has stored.
  */
-type ImportedCaseResult = { id: CaseId, number: number, is_new: boolean, added_messages: number, };
+type ImportedCaseResult = { id: CaseId, number: number, is_new: boolean, added_messages: number,
+/**
+ * What was left out or changed on the way.
+ */
+warnings: Array<string>, };
 
 type ImportedExamples = {
 /**

@@ -62,6 +62,11 @@ impl Report {
             }
             print_row(thing.words().1, numbers.iter().map(u64::to_string).collect());
         }
+        if !is_dry_run {
+            println!(
+                "{source} does not count what was deleted there. Here, that is among what was left out."
+            );
+        }
         println!();
     }
 }

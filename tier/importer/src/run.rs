@@ -53,6 +53,11 @@ pub(crate) async fn import<S: Source>(source: &S, workspace: Workspace, options:
 
     let (name, mailbox) = (terminal::line(&workspace.name), terminal::line(&workspace.mailbox.name));
     println!("From {} into the workspace {name}, with the mailbox {mailbox}.", source.address());
+    if !options.is_dry_run {
+        let start =
+            if state.positions.is_empty() { "starts from the beginning" } else { "continues an earlier run" };
+        println!("This {start}. You can stop it at any time: {} remembers its progress.", folder.display());
+    }
     let state = RefCell::new(state);
     let run = Run { options, workspace, source_name: S::NAME, state, report: RefCell::default(), skipped };
     let numbers = CaseNumbers::new(summary.last_case_number);

@@ -321,7 +321,10 @@ describe("an import from Zendesk", () => {
     // Zendesk repeats the companies of the last second.
     assert.doesNotMatch(skipped().slice(lines.length), /Z,"(?!company)/);
     // This reads every ticket again.
-    if (!IS_LONG) assert.deepEqual(changesIn((await succeeded(start({ state: folder() }))).table), []);
+    if (!IS_LONG) {
+      const { table } = await succeeded(start({ state: folder() }));
+      assert.deepEqual([changesIn(table), table.Articles.kept], [[], 0]);
+    }
     assert.deepEqual([await snapshot(), zendesk.fileHost.count], former);
   });
 
@@ -346,7 +349,8 @@ describe("an import from Zendesk", () => {
     for (const { id } of [returns, lights, models]) change.updateArticle(id, { title: "Changed there" });
 
     const comments = zendesk.seen.paths[COMMENTS];
-    const { table } = await succeeded(start());
+    const { table, output } = await succeeded(start());
+    assert.match(output, new RegExp(`^Ticket ${onHold}: the case was changed here`, "m"));
     assert.equal(zendesk.seen.paths[COMMENTS] - comments, 3);
     // The changes also make tags popular.
     const { "Listed tags": _, ...others } = table;

@@ -6,7 +6,7 @@ use crate::api_client::Refusable;
 use crate::records::{Article, File, Thing};
 use crate::run::Run;
 use crate::source::{ReadError, Source};
-use crate::state::{Fingerprint, hash};
+use crate::state::{Fingerprint, Remembered, hash};
 use crate::workspace::Named;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use bytes::Bytes;
@@ -74,6 +74,9 @@ pub(crate) async fn load(run: &Run<'_>, source: &impl Source) -> Result {
             Some(id) => Some(Stored::new(slug, &read(run, id, slug, &categories).await?)),
             None => None,
         };
+        if let Some(present) = present.as_ref().filter(|_| run.remembered(Thing::Article, slug).is_none()) {
+            recognise(run, source, article, present).await?;
+        }
         let audience = if article.is_public { "a public" } else { "a staff" };
         let form = if original.is_draft { "draft" } else { "article" };
         let item = Item {
@@ -134,19 +137,10 @@ async fn write(
         let text = format!("its picture {} is left out: {cause}", picture.name);
         run.remark(Thing::Article, slug, &article.texts[0].title, &text)
     };
-    let mut pictures = Vec::new();
-    for (place, picture) in article.pictures.iter().enumerate() {
-        match download(source, picture, place).await {
-            Ok(bytes) => pictures.push((picture, picture_id(&bytes), bytes)),
-            Err(ReadError::Lasting(cause)) => remark(picture, &cause)?,
-            Err(ReadError::Passing(cause)) => return Ok(Err(format!("the next run tries again: {cause}"))),
-            Err(ReadError::Fatal(failure)) => return Err(failure),
-        }
-    }
-    for (picture, id, _) in &pictures {
-        let (old, new) = (format!("]({})", picture.name), format!("]({})", Reference::Picture(id.clone())));
-        content.texts.values_mut().for_each(|text| text.body = text.body.replace(&old, &new));
-    }
+    let pictures = match insert_pictures(source, article, &mut content, remark).await? {
+        Ok(pictures) => pictures,
+        Err(cause) => return Ok(Err(format!("the next run tries again: {cause}"))),
+    };
 
     if !content.category.is_empty() && categories.iter().all(|own| own.name != content.category) {
         if let Err(refusal) = workspace.apply("article_categories", [&article.category]).await? {
@@ -166,6 +160,41 @@ async fn write(
     }
     run.state.borrow_mut().unfinished.remove(&stored.fingerprint);
     Ok(outcome.map(|()| stored))
+}
+
+/// A run without its state knows an article that an earlier run has stored by its content, pictures included.
+async fn recognise(run: &Run<'_>, source: &impl Source, article: &Article, present: &Stored) -> Result {
+    let mut stored = content(article);
+    let read = Fingerprint::of(&stored);
+    let has_pictures = insert_pictures(source, article, &mut stored, |_, _| Ok(())).await?.is_ok();
+    let written = Fingerprint::of(&stored);
+    if has_pictures && written == present.fingerprint {
+        run.remember(Thing::Article, &article.id, Remembered { key: present.key.clone(), read, written });
+    }
+    Ok(())
+}
+
+/// Downloads an article's pictures, and lets its texts name them by their ids here.
+async fn insert_pictures<'a>(
+    source: &impl Source,
+    article: &'a Article,
+    content: &mut Content,
+    left_out: impl Fn(&File, &str) -> Result,
+) -> Result<Refusable<Vec<(&'a File, String, Bytes)>>> {
+    let mut pictures = Vec::new();
+    for (place, picture) in article.pictures.iter().enumerate() {
+        match download(source, picture, place).await {
+            Ok(bytes) => pictures.push((picture, picture_id(&bytes), bytes)),
+            Err(ReadError::Lasting(cause)) => left_out(picture, &cause)?,
+            Err(ReadError::Passing(cause)) => return Ok(Err(cause)),
+            Err(ReadError::Fatal(failure)) => return Err(failure),
+        }
+    }
+    for (picture, id, _) in &pictures {
+        let (old, new) = (format!("]({})", picture.name), format!("]({})", Reference::Picture(id.clone())));
+        content.texts.values_mut().for_each(|text| text.body = text.body.replace(&old, &new));
+    }
+    Ok(Ok(pictures))
 }
 
 async fn download(source: &impl Source, picture: &File, place: usize) -> Result<Bytes, ReadError> {

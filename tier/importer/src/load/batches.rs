@@ -114,13 +114,17 @@ impl Run<'_> {
         &self,
         thing: Thing,
         id: &str,
+        name: &str,
         Imported { outcome, warnings, .. }: &Imported,
     ) -> Result {
         self.count(thing, *outcome);
         if *outcome == Outcome::Kept && warnings.is_empty() {
-            self.remark(thing, id, "", "it was changed or erased here, and that stays")?;
+            self.remark(thing, id, name, "it was changed or erased here, and that stays")?;
+        }
+        if *outcome == Outcome::Kept && thing == Thing::Case {
+            println!("{}", node::terminal::line(&format!("Ticket {id}: {}.", warnings.join("; "))));
         }
         let start = if *outcome == Outcome::LeftOut { "left out: " } else { "" };
-        warnings.iter().try_for_each(|warning| self.remark(thing, id, "", &format!("{start}{warning}")))
+        warnings.iter().try_for_each(|warning| self.remark(thing, id, name, &format!("{start}{warning}")))
     }
 }

@@ -59,7 +59,7 @@ impl<S: Source> CaseLoader<'_, S> {
                 self.fail(ticket.number, ReadError::Passing(result.warnings.join(", ")))?;
                 continue;
             }
-            self.run.record(Thing::Case, &ticket.number.to_string(), &result)?;
+            self.run.record(Thing::Case, &ticket.number.to_string(), &ticket.subject, &result)?;
             let mut state = self.run.state.borrow_mut();
             state.failed_tickets.remove(&ticket.number);
             state.has_stored_cases |= result.outcome == Outcome::Created;

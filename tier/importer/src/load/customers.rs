@@ -72,15 +72,21 @@ async fn store_companies(run: &Run<'_>, mapping: &Mapping, companies: &[Company]
         requests.push(CompanyRequest { source_id: run.source_id(id), name, email_domains, fields });
     }
     let results = batches::send(run, Operation::Companies, &requests).await?;
-    companies.iter().zip(&results).try_for_each(|(one, result)| run.record(Thing::Company, &one.id, result))
+    companies
+        .iter()
+        .zip(&results)
+        .try_for_each(|(one, result)| run.record(Thing::Company, &one.id, &one.name, result))
 }
 
 async fn store_contacts(run: &Run<'_>, mapping: &Mapping, contacts: &[Contact]) -> Result {
-    for Contact { id, remarks, .. } in contacts {
-        remarks.iter().try_for_each(|remark| run.remark(Thing::Contact, id, "", remark))?;
+    for Contact { id, name, remarks, .. } in contacts {
+        remarks.iter().try_for_each(|remark| run.remark(Thing::Contact, id, name, remark))?;
     }
     let results = send_contacts(run, mapping, contacts.iter()).await?;
-    contacts.iter().zip(&results).try_for_each(|(one, result)| run.record(Thing::Contact, &one.id, result))
+    contacts
+        .iter()
+        .zip(&results)
+        .try_for_each(|(one, result)| run.record(Thing::Contact, &one.id, &one.name, result))
 }
 
 /// Makes sure that tickets' requesters are there. The source's list lacks the deleted and the newest ones, and staff.
@@ -91,9 +97,9 @@ pub(super) async fn store_requesters<'a>(
 ) -> Result {
     let by_id: BTreeMap<&String, &Contact> = requesters.map(|contact| (&contact.id, contact)).collect();
     let results = send_contacts(run, mapping, by_id.values().copied()).await?;
-    for (id, result) in by_id.keys().zip(&results) {
+    for (contact, result) in by_id.values().zip(&results) {
         if !matches!(result.outcome, Outcome::Unchanged | Outcome::Kept) {
-            run.record(Thing::Contact, id, result)?;
+            run.record(Thing::Contact, &contact.id, &contact.name, result)?;
         }
     }
     Ok(())

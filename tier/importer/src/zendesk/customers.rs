@@ -12,7 +12,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The most users that one request can name.
 const IDS_MAX: usize = 100;
-pub(super) const DELETED: &str = "it was deleted in Zendesk, and what an earlier run has brought of it stays";
+pub(super) const DELETED: &str =
+    "it was deleted in Zendesk, and stays here only if an earlier run has brought it";
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "kebab-case")]

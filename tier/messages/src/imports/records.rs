@@ -123,7 +123,7 @@ pub(super) async fn read_fields(
 
 /// The warning about a value of a contact or a company.
 pub(super) fn left_out(value: &str, cause: impl std::fmt::Display) -> Wording {
-    format!("'{value:.80}' is left out: {cause}").into()
+    format!("the value '{value:.80}' is left out: {cause}").into()
 }
 
 record! {

@@ -222,7 +222,8 @@ impl<'a> Import<'a> {
             present = values;
         }
         let (added, has_new_events) = self.add_history(tx, &thread, &conversation, prepared).await?;
-        if !is_untouched && added.iter().any(|message| message.is_customers()) {
+        let has_unseen_message = !is_untouched && added.iter().any(|message| message.is_customers());
+        if has_unseen_message {
             self.leftovers.warnings.push(wording!(
                 "import_unseen_message",
                 "the customer has written there since the case was changed here, and no agent is told: look at the case"
@@ -239,8 +240,11 @@ impl<'a> Import<'a> {
             };
             self.remember(tx, &case, &thread, stored).await?;
         }
-        let decision =
-            if has_new_events && decision == Outcome::Unchanged { Outcome::Updated } else { decision };
+        let decision = match decision {
+            Outcome::Unchanged if has_unseen_message => Outcome::Kept,
+            Outcome::Unchanged if has_new_events => Outcome::Updated,
+            other => other,
+        };
         Ok(result(&case, decision, &added))
     }
 

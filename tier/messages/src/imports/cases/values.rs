@@ -47,7 +47,7 @@ impl Leftovers {
         let (name, value) = (format!("{name:.80}"), format!("{value:.80}"));
         self.warnings.push(wording!(
             "import_value_left_out",
-            "'{value}' does not fit {name}, and is kept only in the case's history",
+            "the value '{value}' does not fit {name}, and is kept only in the case's history",
             name,
             value
         ));
@@ -71,7 +71,7 @@ impl Values {
         }
         let company = companies::find(tx, &mailbox.account, &given.company_source_id).await?;
         if company.is_empty() && !given.company_source_id.is_empty() {
-            leftovers.add("company", &given.company_source_id);
+            leftovers.warnings.push(records::left_out(&given.company_source_id, "there is no such company"));
         }
         Ok(Self {
             state: given.state,
