@@ -21,7 +21,7 @@
 //! | [`voice`] | the stored state of phone calls |
 //! | [`self_service`] | flows, their runs, and bots |
 //! | [`automations`] | rules, their runs, and connections to other systems |
-//! | [`quality`] | scorecards, and the reviews of agents' work |
+//! | [`quality`] | the texts of quality reviews, and their erasure |
 //! | [`reporting`] | the data that reports and the live view read |
 //! | [`imports`] | companies, contacts and cases from other systems |
 //! | [`change_feed`] | the changes by which other programs keep a copy |
@@ -71,7 +71,6 @@ pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock)
     cases::metrics::start_counting();
     content::message::start_counting();
     conversations::ratings::start_counting();
-    quality::metrics::start_counting();
     self_service::runs::start_counting();
     delivery::set_aside::start_counting();
     Store::open(&SCHEMA, location, key_file, clock).await

@@ -18,6 +18,7 @@ const SOURCE = [
   "tier/reports/src",
   "tier/workforce/src",
   "tier/articles/src",
+  "tier/quality/src",
   ...["base", "calls", "catalogue", "example", "public-api", "services", "staff", "."].map(
     (name) => `tier/web/${name}/src`,
   ),

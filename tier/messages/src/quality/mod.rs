@@ -1,17 +1,4 @@
-//! Quality reviews: people score an agent's work in an ended conversation against a scorecard.
-//!
-//! These modules keep the rules of a review's life. The web tier decides who may see and change one.
+//! The parts of quality reviews that an erasure or a redaction must reach. The crate `quality_reviews` has the rest.
 
-pub mod calibrations;
-pub mod comparison;
 pub mod erasure;
-pub mod lists;
-pub(crate) mod metrics;
-pub mod past_reviews;
-pub mod reviews;
-pub mod samples;
-pub mod scorecards;
-pub mod scoring;
-pub mod steps;
-pub mod subjects;
 pub mod texts;

@@ -4,7 +4,7 @@
 use crate::content::redacted_passages::Passages;
 use crate::conversations::conversation;
 use crate::conversations::threads::{self, Thread};
-use crate::{ConversationId, Db, Result, Tx, Write};
+use crate::{ConversationId, Db, Error, Result, Tx, Write};
 use serde::{Deserialize, Serialize};
 
 /// A reviewer's comment on one message.
@@ -71,8 +71,17 @@ pub async fn of_conversation(
     Ok(all)
 }
 
+/// Locks a conversation's thread, unless it is erased.
+pub async fn lock_thread(tx: &Tx, id: &ConversationId) -> Result<Option<Thread>> {
+    match conversation::lock(tx, id).await {
+        Ok((thread, _)) => Ok(Some(thread)),
+        Err(Error::Unknown(_)) => Ok(None),
+        Err(error) => Err(error),
+    }
+}
+
 /// Replaces a review's texts. The thread must be locked, so that no erasure misses them.
-pub(super) async fn write(
+pub async fn write(
     tx: &Tx,
     thread: &Thread,
     conversation: &ConversationId,

@@ -182,7 +182,8 @@ fn a_cycle_is_found_through_braces_parents_and_exports() {
 /// Only a connector's own folder may name its channel.
 #[test]
 fn no_other_code_names_a_channel() {
-    let mut sources = code(&tier().join("messages/src")) + &code(&tier().join("store/src"));
+    let mut sources =
+        ["messages/src", "quality/src", "store/src"].map(|source| code(&tier().join(source))).concat();
     for source in web_sources().iter().filter(|source| !source.ends_with("example/src")) {
         for path in children("", source).into_values() {
             if !["chat", "apps"].iter().any(|own| path.ends_with(own)) {

@@ -102,6 +102,6 @@ pub(crate) async fn wallboard_links(workspace: Workspace<'_>) -> Result<Vec<Thin
 }
 
 pub(crate) async fn scorecards(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
-    let all = messages::quality::scorecards::list(workspace.store(), workspace.id()).await?;
+    let all = quality_reviews::scorecards::list(workspace.store(), workspace.id()).await?;
     Ok(all.iter().map(|one| Thing::new(Kind::Scorecard, &one.id, &one.name).with_settings(one)).collect())
 }

@@ -1,14 +1,14 @@
 //! The example's scorecard, and a review of each of its past conversations.
 
 use super::company::{ACCOUNT, DOMAIN, TEAM_LEAD, VISITOR};
-use messages::quality::past_reviews::{self, PastReview, Response};
-use messages::quality::reviews::{self, Assignment};
-use messages::quality::scorecards::{self, Scorecard};
-use messages::quality::scoring::Answer;
-use messages::quality::subjects::{self, Subject};
 use messages::quality::texts::Texts;
 use messages::staff::users;
 use messages::{ConversationId, Tx};
+use quality_reviews::past_reviews::{self, PastReview, Response};
+use quality_reviews::reviews::{self, Assignment};
+use quality_reviews::scorecards::{self, Scorecard};
+use quality_reviews::scoring::Answer;
+use quality_reviews::subjects::{self, Subject};
 use web_base::{Problem, Result, Tier};
 
 #[derive(serde::Deserialize)]

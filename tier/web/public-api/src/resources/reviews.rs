@@ -3,8 +3,8 @@
 use crate::call::Call;
 use crate::paging::{Page, Paging, list_query};
 use crate::values::{NoInput, Optional, Time, choices, non_empty, outputs};
-use messages::quality::lists::{Filter, ReviewRow};
-use messages::quality::reviews::State;
+use quality_reviews::lists::{Filter, ReviewRow};
+use quality_reviews::reviews::State;
 use web_base::Result;
 use web_base::api::Id;
 use web_staff::quality::reviews::{self as pages, ReviewDetail, ReviewsRequest};

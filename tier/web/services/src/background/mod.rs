@@ -54,6 +54,7 @@ pub fn start(tier: &Arc<Tier>) {
         tier.spawn(jobs::workers::work(Arc::clone(tier), lane));
     }
     planning::start(tier);
+    quality_reviews::start_counting();
     tier.spawn(follower::follow_new_domains(Arc::clone(tier)));
     tier.spawn(build_indexes(Arc::clone(tier)));
     repeat(tier, "caches", Duration::from_secs(1), refresh_caches);

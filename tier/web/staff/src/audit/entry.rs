@@ -135,7 +135,7 @@ async fn subject(
     // A review's id says nothing to a reader, and it may be deleted.
     if name.starts_with("quality/reviews/") {
         let id = input.0["id"].as_str().unwrap_or_default();
-        if let Ok(row) = messages::quality::lists::row(caller.store(), &caller.domain.id, id).await {
+        if let Ok(row) = quality_reviews::lists::row(caller.store(), &caller.domain.id, id).await {
             parts.extend([row.review.agent, row.review.conversation.to_string()]);
         }
     }

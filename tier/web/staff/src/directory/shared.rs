@@ -194,7 +194,7 @@ impl Shared {
             searches_messages: word_index::setting(store, account).await?.is_enabled,
             fields: custom_fields::list(store, account).await?,
             has_sla_policies: !messages::cases::policies::list(store, domain).await?.is_empty(),
-            has_scorecards: messages::quality::scorecards::exist(store, domain).await?,
+            has_scorecards: quality_reviews::scorecards::exist(store, domain).await?,
             has_articles: articles::library::revision(store, domain).await? > 0,
             has_forecast: workforce::adherence::has_forecast(store, domain).await?,
             has_published_week: workforce::my_week::has_published_week(store, domain).await?,

@@ -1,7 +1,7 @@
 //! The endpoints for scorecards.
 
 use crate::done;
-use messages::quality::scorecards::{self, Scorecard};
+use quality_reviews::scorecards::{self, Scorecard};
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::{Id, Nothing, requests};

@@ -2,10 +2,10 @@
 
 use super::access;
 use super::reviews::{ReviewDetail, describe};
-use messages::quality::lists;
-use messages::quality::scoring::Answer;
-use messages::quality::steps::{self, Form, Step};
 use messages::quality::texts::Comment;
+use quality_reviews::lists;
+use quality_reviews::scoring::Answer;
+use quality_reviews::steps::{self, Form, Step};
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::requests;

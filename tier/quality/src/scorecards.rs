@@ -1,11 +1,11 @@
 //! Scorecards and their versions.
 
 use super::scoring::{POINTS_MAX, Question, WEIGHT_MAX, check_range};
-use crate::base::limits;
-use crate::base::name_comparison::require_unique;
-use crate::base::signals::Topic;
-use crate::sql::Json;
-use crate::{Db, Error, Result, Tx, Write, new_id};
+use messages::base::limits;
+use messages::base::name_comparison::require_unique;
+use messages::base::signals::Topic;
+use messages::sql::Json;
+use messages::{Db, Error, Result, Tx, Write, new_id};
 
 /// The most scorecards of a domain that are not archived.
 pub const ACTIVE_MAX: usize = 50;

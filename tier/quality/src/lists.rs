@@ -2,10 +2,10 @@
 
 use super::reviews::{Review, State};
 use super::subjects::{MEMBERS, push_within};
-use crate::base::limits::PAGE;
-use crate::organisation::area::Area;
-use crate::sql::Statement;
-use crate::{ConversationId, Db, Error, Result};
+use messages::base::limits::PAGE;
+use messages::organisation::area::Area;
+use messages::sql::Statement;
+use messages::{ConversationId, Db, Error, Result};
 use serde::{Deserialize, Serialize};
 
 /// A count stops here.

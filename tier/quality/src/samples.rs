@@ -2,10 +2,10 @@
 
 use super::scoring::check_range;
 use super::subjects::{self, MEMBERS, Subject};
-use crate::base::limits;
-use crate::organisation::area::Area;
-use crate::sql::Statement;
-use crate::{DAY_MS, Db, Error, Result, encryption};
+use messages::base::limits;
+use messages::organisation::area::Area;
+use messages::sql::Statement;
+use messages::{DAY_MS, Db, Error, Result, encryption};
 use std::collections::HashMap;
 
 /// The most reviews that one sample creates.

@@ -1,6 +1,6 @@
 //! The counter of quality reviews.
 
-use crate::Tx;
+use messages::Tx;
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use std::sync::LazyLock;
@@ -26,7 +26,7 @@ pub(super) fn count(tx: &Tx, event: ReviewEvent) {
 }
 
 /// Creates each series at zero, because a rate misses the first increase of a new series.
-pub(crate) fn start_counting() {
+pub fn start_counting() {
     use ReviewEvent::*;
     for event in [Submitted, Acknowledged, Appealed, Upheld, Rescored] {
         REVIEWS.add(0, &[KeyValue::new("event", event.word())]);

@@ -3,12 +3,12 @@
 use super::scorecards::Scorecard;
 use super::scoring::{self, Answer};
 use super::subjects::Subject;
-use crate::base::limits;
-use crate::conversations::conversation;
-use crate::conversations::threads::Thread;
-use crate::reporting::facts::quality_scores::{self, QualityScore};
-use crate::sql::{Json, Statement, Value};
-use crate::{ConversationId, Db, Error, Result, Tx, Write, new_id};
+use messages::base::limits;
+use messages::conversations::threads::Thread;
+use messages::quality::texts::lock_thread;
+use messages::reporting::facts::quality_scores::{self, QualityScore};
+use messages::sql::{Json, Statement, Value};
+use messages::{ConversationId, Db, Error, Result, Tx, Write, new_id};
 
 /// The most reviews of a domain that are still to do.
 pub const TO_DO_MAX: usize = 20_000;
@@ -137,15 +137,6 @@ impl Review {
         self.first_answers = self.answers.clone();
         self.first_score = self.score;
         self.set_score(scorecard, answers)
-    }
-}
-
-/// Locks a conversation's thread, unless it is erased.
-pub(super) async fn lock_thread(tx: &Tx, id: &ConversationId) -> Result<Option<Thread>> {
-    match conversation::lock(tx, id).await {
-        Ok((thread, _)) => Ok(Some(thread)),
-        Err(Error::Unknown(_)) => Ok(None),
-        Err(error) => Err(error),
     }
 }
 

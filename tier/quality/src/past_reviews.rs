@@ -4,8 +4,8 @@ use super::reviews::{self, Assignment, Review, State};
 use super::scorecards::Scorecard;
 use super::scoring::Answer;
 use super::subjects::Subject;
-use super::texts::{self, Texts};
-use crate::{Result, Tx};
+use messages::quality::texts::{self, Texts};
+use messages::{Result, Tx};
 
 /// What became of a review after its submission.
 #[derive(Debug, Clone, Default)]
@@ -70,7 +70,7 @@ pub async fn add(tx: &Tx, domain: &str, scorecard: &Scorecard, past: PastReview)
         review.decided_by = past.decided_by;
     }
     if past.texts != Texts::default()
-        && let Some(thread) = reviews::lock_thread(tx, &review.conversation).await?
+        && let Some(thread) = texts::lock_thread(tx, &review.conversation).await?
     {
         texts::write(tx, &thread, &review.conversation, &review.id, &past.texts).await?;
     }

@@ -1,9 +1,9 @@
 //! The work that can be reviewed: one agent's part in one ended conversation.
 
-use crate::conversations::conversation::{self, Stage};
-use crate::organisation::area::Area;
-use crate::sql::{Statement, marks};
-use crate::{ConversationId, Db, Error, Result};
+use messages::conversations::conversation::{self, Stage};
+use messages::organisation::area::Area;
+use messages::sql::{Statement, marks};
+use messages::{ConversationId, Db, Error, Result};
 
 /// Selects each agent of a conversation `c` once, with that agent's last segment `l`. Conditions may follow.
 pub(super) const SELECT: &str = "SELECT c.id, l.agent, l.queue, c.channel, c.touchpoint, c.ended_at

@@ -3,9 +3,10 @@
 use super::reviews::{self, Assignment, Review};
 use super::scorecards::Scorecard;
 use super::subjects::Subject;
-use crate::base::limits::{self, PAGE};
-use crate::sql::Statement;
-use crate::{ConversationId, Db, Error, Result, Tx, Write, new_id};
+use messages::base::limits::{self, PAGE};
+use messages::quality::texts;
+use messages::sql::Statement;
+use messages::{ConversationId, Db, Error, Result, Tx, Write, new_id};
 
 /// The most reviewers of a calibration.
 pub const REVIEWERS_MAX: usize = 20;
@@ -155,7 +156,7 @@ pub async fn create(
 /// Deletes those of a calibration's reviews that meet a condition, with their texts.
 async fn delete_reviews(tx: &Tx, calibration: &Calibration, condition: &str) -> Result {
     // Every step of a review takes this lock, so none is submitted between the two statements.
-    reviews::lock_thread(tx, &calibration.conversation).await?;
+    texts::lock_thread(tx, &calibration.conversation).await?;
     let reviews = format!("FROM review WHERE calibration = $1 AND calibration <> '' AND {condition}");
     tx.run(&format!("DELETE FROM review_text WHERE review IN (SELECT id {reviews})"), args![calibration.id])
         .await?;

@@ -4,11 +4,11 @@ use super::metrics::{self, ReviewEvent};
 use super::reviews::{self, Review, State};
 use super::scorecards::{self, Scorecard};
 use super::scoring::{self, Answer};
-use super::texts::{self, Comment, Texts};
-use crate::base::limits;
-use crate::conversations::threads::Thread;
-use crate::sql::{Json, Value};
-use crate::{Error, Result, Tx, Write};
+use messages::base::limits;
+use messages::conversations::threads::Thread;
+use messages::quality::texts::{self, Comment, Texts};
+use messages::sql::{Json, Value};
+use messages::{Error, Result, Tx, Write};
 
 /// The most comments on messages in one review.
 pub const COMMENTS_MAX: usize = 50;

@@ -1,7 +1,7 @@
 //! Questions, answers, and the score that follows from them.
 
-use crate::base::limits;
-use crate::{Error, Result};
+use messages::base::limits;
+use messages::{Error, Result};
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 
