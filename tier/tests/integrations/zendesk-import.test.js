@@ -314,18 +314,19 @@ describe("an import from Zendesk", () => {
   });
 
   it("changes nothing in a second run, even if its state is lost", async () => {
-    const former = [await snapshot(), zendesk.fileHost.count];
+    const [former, files] = [await snapshot(), zendesk.fileHost.count];
     const [comments, lines] = [zendesk.seen.paths[COMMENTS], skipped()];
     assert.deepEqual(changesIn((await succeeded(start())).table), []);
-    assert.equal(zendesk.seen.paths[COMMENTS], comments);
+    assert.deepEqual([zendesk.seen.paths[COMMENTS], zendesk.fileHost.count], [comments, files]);
     // Zendesk repeats the companies of the last second.
     assert.doesNotMatch(skipped().slice(lines.length), /Z,"(?!company)/);
-    // This reads every ticket again.
+    // This reads every ticket again, but no file of one. It needs the articles' pictures to recognise those.
     if (!IS_LONG) {
       const { table } = await succeeded(start({ state: folder() }));
       assert.deepEqual([changesIn(table), table.Articles.kept], [[], 0]);
+      assert.equal(zendesk.fileHost.count - files, (await configuration()).article_pictures.length);
     }
-    assert.deepEqual([await snapshot(), zendesk.fileHost.count], former);
+    assert.deepEqual(await snapshot(), former);
   });
 
   it("brings exactly the later changes in a third run, and keeps the work done here", async () => {
