@@ -147,10 +147,6 @@ describe("the store", () => {
         assert.equal(filesWith(name, database.data), "");
         await database.sql("CHECKPOINT");
         assert.equal(filesWith(name, database.data), "");
-        assert.equal(
-          await database.sql("SELECT tgname FROM pg_trigger WHERE tgrelid = 'contact'::regclass"),
-          "change_feed",
-        );
       }
       await eraseCustomer(server, "Etxeberria", () => database.sql("ANALYZE"));
       await assertPurged("Etxeberria");

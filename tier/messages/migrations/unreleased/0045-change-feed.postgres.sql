@@ -22,6 +22,11 @@ BEGIN
     FROM change_feed JOIN conversation c USING (domain), LATERAL (VALUES ('conversation', c.id), ('case', c.case_id)) r (kind, id)
     WHERE c.id = COALESCE(NEW.conversation, OLD.conversation) ON CONFLICT DO NOTHING;
   WHEN 'contact' THEN
+    -- If the trigger named these columns, the purge of erased data could not give them their types again.
+    IF (OLD.name, OLD.link, OLD.properties, OLD.company, OLD.root)
+      IS NOT DISTINCT FROM (NEW.name, NEW.link, NEW.properties, NEW.company, NEW.root) THEN
+      RETURN NULL;
+    END IF;
     INSERT INTO pending_change SELECT f.domain, 'contact', r.id, txid_current()
     FROM change_feed f, (VALUES (OLD.id), (OLD.root), (NEW.id), (NEW.root)) r (id)
     WHERE f.account = COALESCE(NEW.account, OLD.account) AND r.id IS NOT NULL ON CONFLICT DO NOTHING;
@@ -49,7 +54,7 @@ CREATE TRIGGER change_feed AFTER UPDATE OF last_number ON thread
   FOR EACH ROW WHEN (OLD.last_number <> NEW.last_number) EXECUTE FUNCTION add_pending_changes();
 CREATE TRIGGER change_feed AFTER INSERT OR DELETE OR UPDATE ON tag
   FOR EACH ROW EXECUTE FUNCTION add_pending_changes();
-CREATE TRIGGER change_feed AFTER INSERT OR DELETE OR UPDATE OF name, link, properties, company, root ON contact
+CREATE TRIGGER change_feed AFTER INSERT OR DELETE OR UPDATE ON contact
   FOR EACH ROW EXECUTE FUNCTION add_pending_changes();
 CREATE TRIGGER change_feed AFTER INSERT OR DELETE OR UPDATE ON address
   FOR EACH ROW EXECUTE FUNCTION add_pending_changes();
