@@ -9,8 +9,8 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
-/// The most pages of a list that is held whole.
-pub(super) const PAGES_MAX: usize = 500;
+/// The most pages of a list that is held whole. The longest has a record for each agent in each group.
+pub(super) const PAGES_MAX: usize = 10_000;
 
 /// The cursor of a page.
 #[derive(Default, Deserialize)]
