@@ -169,7 +169,7 @@ describe("the REST API", () => {
   it("takes a contact's id as proof of identity, but not a typed address", async () => {
     const addresses = ["hal@example.com", "hal@work.example"].map((value) => ({ kind: "email", value }));
     const contact = await api.post("/contacts", { name: "Hal", addresses });
-    const typed = { customer_email: "hal@work.example", customer_name: "Somebody else" };
+    const typed = { customer_email: "hal@work.example", customer_name: "Another name" };
     for (const [customer, check] of [
       [typed, "unverified"],
       [{ ...typed, contact_id: contact.id }, undefined],
@@ -302,7 +302,7 @@ describe("the REST API", () => {
     assert.deepEqual([starts_at, paid_minutes, breaks.filter(({ paid }) => !paid).length], [tuesday, 480, 1]);
   });
 
-  it("shows why somebody is on leave only to a key that manages planning", async () => {
+  it("shows why an agent is on leave only to a key that manages planning", async () => {
     const agent = firm.ana.agent_id;
     const enter = (day) =>
       firm.admin.call("planning/leave/enter", { agent, leave: { dates: days(day), kind: "sickness", note: "Flu" } });

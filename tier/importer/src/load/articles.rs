@@ -43,7 +43,7 @@ struct Listed {
     slug: String,
 }
 
-/// It has the latest texts, so it also shows a draft that somebody is writing.
+/// It has the latest texts, so it also shows a draft that is being written.
 #[derive(Deserialize)]
 struct Present {
     category_id: Option<String>,

@@ -100,7 +100,7 @@ impl User {
         self.active != Some(false)
     }
 
-    /// A deleted user's addresses may belong to somebody else by now.
+    /// A deleted user's addresses may belong to another person by now.
     pub(super) fn address(&self) -> Option<&String> {
         self.email.as_ref().filter(|_| self.is_active())
     }

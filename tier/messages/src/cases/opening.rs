@@ -22,7 +22,7 @@ use channels::incoming::Envelope;
 pub enum Customer {
     /// A root contact that the company has identified. The address chooses among several of its own.
     Known { contact: ContactId, address: Option<Address> },
-    /// What somebody has typed. It chooses the contact as an unverified e-mail does, and proves nothing.
+    /// An address that was only typed. It chooses the contact as an unverified e-mail does, and proves nothing.
     Typed { address: Address, name: String },
 }
 

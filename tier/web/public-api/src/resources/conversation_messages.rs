@@ -118,7 +118,7 @@ impl From<Envelope> for EmailHeader {
     }
 }
 
-/// Whether an incoming message is from a conversation's contact, and not from somebody in copy or a third party.
+/// Whether an incoming message is from a conversation's contact, and not from a person in copy or a third party.
 fn is_from_contact(summary: &Summary, body: &Body) -> bool {
     let is_own = |envelope: &Envelope| envelope.from.eq_ignore_ascii_case(&summary.details.reply_to);
     !body.marks.contains(&Mark::ThirdParty) && body.envelope.as_ref().is_none_or(is_own)
