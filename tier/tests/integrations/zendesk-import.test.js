@@ -380,10 +380,9 @@ describe("an import from Zendesk", () => {
   it("lets 1001 find the old ticket, and its customer's reply continue it", async () => {
     const [found] = (await api.get("/cases?search=1001")).data;
     assert.deepEqual([found.number, found.subject], [1001, zendesk.truth(1001).subject]);
-    // Without the customer's own first e-mail among the references, only Zendesk's id leads to the case.
-    const { raw } = zendesk.replyMail(1001, { text: "It has happened again.", to: mailbox.address });
-    const reply = raw.replace(` ${zendesk.truth(1001).comments[0].messageId}`, "");
-    mailbox.imap.add({ raw: reply, size: Buffer.byteLength(reply) });
+    // Only the id of Zendesk's notification leads to the case.
+    const { raw } = zendesk.replyMail(1001, { to: mailbox.address, keeps: ["in-reply-to"] });
+    mailbox.imap.add({ raw, size: Buffer.byteLength(raw) });
     const conversation = await until(async () => (await api.all("/conversations"))[0]);
     assert.equal(conversation.case_id, found.id);
   });

@@ -140,6 +140,12 @@ fn alias(from: &Sender, id: &str) -> String {
     }
 }
 
+/// Zendesk does not tell an import the ids of its notifications. Each begins with a code that also makes its ticket's id.
+fn zendesk_ticket_id(notification: &str) -> Option<String> {
+    let (code, _) = notification.strip_suffix("_sprut@zendesk.com")?.split_once('_')?;
+    Some(format!("{code}@zendesk.com"))
+}
+
 /// The aliases by which a reply finds an e-mail that another system has sent or received: that of a verified sender, and
 /// those of its participants.
 #[must_use]
@@ -219,7 +225,8 @@ fn message(settings: &Settings, mut mail: Mail, arrival: &FetchedMail) -> Messag
         // The last file is incomplete.
         mail.attachments.pop();
     }
-    let aliases = referred(&mail).map(|id| alias(&from, id));
+    let ticket_id = referred(&mail).find_map(|id| zendesk_ticket_id(id));
+    let aliases = referred(&mail).chain(&ticket_id).map(|id| alias(&from, id));
     let references = sent_ids(&mail).chain(aliases).take(REFERENCES_MAX).collect();
     let (text, quote) = mail.text.split_at_checked(mail.fold_at).unwrap_or((&mail.text, ""));
     let reply_to = reply_address(settings, &mail).filter(|_| !arrival.is_backlog);

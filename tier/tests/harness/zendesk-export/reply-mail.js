@@ -1,6 +1,6 @@
 // A customer's reply to a notification from Zendesk.
 //
-// A notification's Message-ID is `<CODE_TIME_RANDOM_sprut@zendesk.com>`, and its References start with
+// A notification's Message-ID is `<CODE_TIME_RANDOM_sprut@zendesk.com>`, and its References, if any, start with
 // `<CODE@zendesk.com>`. CODE is the ticket's encoded id without its hyphen. The body ends with the encoded id in
 // square brackets. The ticket's number is in no header, and the API does not tell a notification's Message-ID.
 
