@@ -2,7 +2,6 @@
 
 use super::client::Client;
 use super::customers::{Role, User};
-use super::lists::{Meta, PAGES_MAX, first_page, next_page};
 use super::tickets::Summary;
 use super::{html, or_default};
 use crate::Result;
@@ -11,13 +10,6 @@ use crate::source::ReadError;
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeMap;
-
-#[derive(Deserialize)]
-struct Comments {
-    comments: Vec<Comment>,
-    meta: Option<Meta>,
-    next_page: Option<String>,
-}
 
 #[derive(Deserialize)]
 pub(super) struct Comment {
@@ -76,17 +68,7 @@ impl Via {
 }
 
 pub(super) async fn read(client: &Client, ticket: u64) -> Result<Vec<Comment>, ReadError> {
-    let path = format!("tickets/{ticket}/comments?include_inline_images=true");
-    let (mut comments, mut page_path) = (Vec::new(), first_page(&path));
-    for _ in 0..PAGES_MAX {
-        let page: Comments = client.get_one(&page_path).await?;
-        comments.extend(page.comments);
-        match next_page(&path, page.meta, page.next_page.as_deref()) {
-            Some(next) => page_path = next,
-            None => return Ok(comments),
-        }
-    }
-    Err(ReadError::Passing(format!("its comments have more than {PAGES_MAX} pages")))
+    client.list_of_one(&format!("tickets/{ticket}/comments?include_inline_images=true"), "comments").await
 }
 
 impl Comment {

@@ -199,7 +199,7 @@ pub(super) async fn users(zendesk: &Zendesk, ids: BTreeSet<i64>) -> Result<BTree
     let ids: Vec<String> = ids.iter().filter(|id| **id > 0).map(i64::to_string).collect();
     let mut users = BTreeMap::new();
     for ids in ids.chunks(IDS_MAX) {
-        let path = format!("users/show_many?include=identities&ids={}", ids.join(","));
+        let path = format!("users/show_many?include=identities&include_deleted=true&ids={}", ids.join(","));
         let answer: Users = zendesk.client.get(&path).await?;
         users.extend(answer.with_identities().map(|user| (user.id, user)));
     }

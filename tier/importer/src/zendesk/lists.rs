@@ -3,30 +3,30 @@
 use super::client::Client;
 use crate::Result;
 use crate::api_client::encoded;
-use crate::source::Page;
+use crate::source::{Page, ReadError};
 use node::failure::{Failure, Kind};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 /// The most pages of a list that is held whole. The longest has a record for each agent in each group.
-pub(super) const PAGES_MAX: usize = 10_000;
+const PAGES_MAX: usize = 10_000;
 
 /// The cursor of a page.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(super) struct Meta {
+struct Meta {
     has_more: bool,
     after_cursor: Option<String>,
 }
 
 /// The path of a list's first page.
-pub(super) fn first_page(path: &str) -> String {
+fn first_page(path: &str) -> String {
     format!("{path}{}page%5Bsize%5D=100", if path.contains('?') { '&' } else { '?' })
 }
 
 /// The path of the page after one. Some lists have no cursors, and name a `next_page` instead.
-pub(super) fn next_page(path: &str, meta: Option<Meta>, address: Option<&str>) -> Option<String> {
+fn next_page(path: &str, meta: Option<Meta>, address: Option<&str>) -> Option<String> {
     if let Some(Meta { has_more, after_cursor }) = meta {
         let cursor = after_cursor.filter(|_| has_more)?;
         return Some(format!("{}&page%5Bafter%5D={}", first_page(path), encoded(&cursor)));
@@ -36,23 +36,39 @@ pub(super) fn next_page(path: &str, meta: Option<Meta>, address: Option<&str>) -
 }
 
 impl Client {
-    /// The records under a key, from all pages.
+    /// The records under a key, from all pages. The import cannot go on without them.
     pub(super) async fn list<T: DeserializeOwned>(&self, path: &str, key: &str) -> Result<Vec<T>> {
-        let unreadable =
-            |error| Failure::new(Kind::Other, format!("Zendesk's {key} cannot be read: {error}"));
-        let (mut records, mut page_path) = (Vec::new(), first_page(path));
-        for _ in 0..PAGES_MAX {
-            let mut page: Map<String, Value> = self.get(&page_path).await?;
-            let mut take = |name: &str| page.remove(name).unwrap_or_default();
-            records.extend(serde_json::from_value::<Vec<T>>(take(key)).map_err(unreadable)?);
-            let meta = serde_json::from_value(take("meta")).map_err(unreadable)?;
-            match next_page(path, meta, take("next_page").as_str()) {
-                Some(next) => page_path = next,
-                None => return Ok(records),
-            }
-        }
-        Err(Failure::new(Kind::Other, format!("Zendesk's list of {key} has more than {PAGES_MAX} pages")))
+        Ok(all_pages(path, key, async |page| Ok(self.get(page).await?)).await?)
     }
+
+    /// The same for a list that belongs to one record, which may fail alone.
+    pub(super) async fn list_of_one<T: DeserializeOwned>(
+        &self,
+        path: &str,
+        key: &str,
+    ) -> Result<Vec<T>, ReadError> {
+        all_pages(path, key, async |page| self.get_one(page).await).await
+    }
+}
+
+async fn all_pages<T: DeserializeOwned>(
+    path: &str,
+    key: &str,
+    get: impl AsyncFn(&str) -> Result<Map<String, Value>, ReadError>,
+) -> Result<Vec<T>, ReadError> {
+    let unreadable = |error| ReadError::Passing(format!("Zendesk's {key} cannot be read: {error}"));
+    let (mut records, mut page_path) = (Vec::new(), first_page(path));
+    for _ in 0..PAGES_MAX {
+        let mut page = get(&page_path).await?;
+        let mut take = |name: &str| page.remove(name).unwrap_or_default();
+        records.extend(serde_json::from_value::<Vec<T>>(take(key)).map_err(unreadable)?);
+        let meta = serde_json::from_value(take("meta")).map_err(unreadable)?;
+        match next_page(path, meta, take("next_page").as_str()) {
+            Some(next) => page_path = next,
+            None => return Ok(records),
+        }
+    }
+    Err(ReadError::Passing(format!("Zendesk's list of {key} has more than {PAGES_MAX} pages")))
 }
 
 /// The query for an export by cursor.

@@ -168,8 +168,8 @@ async fn details(client: &Client, summary: &Summary) -> Result<Details, ReadErro
     let mut incidents = Vec::new();
     // An incident names its problem, but may be imported before it.
     if summary.has_incidents == Some(true) {
-        match client.get_one(&format!("tickets/{}/incidents", summary.id)).await {
-            Ok(Ids { tickets }) => incidents.extend(tickets.iter().map(|ticket| ticket.id)),
+        match client.list_of_one::<Id>(&format!("tickets/{}/incidents", summary.id), "tickets").await {
+            Ok(tickets) => incidents.extend(tickets.iter().map(|ticket| ticket.id)),
             Err(ReadError::Lasting(_)) => {}
             Err(error) => return Err(error),
         }
@@ -219,7 +219,7 @@ fn ticket(zendesk: &Zendesk, summary: Summary, details: Details, users: &BTreeMa
         tags: summary.tags,
         rating: summary.satisfaction_rating.and_then(rating),
         linked_numbers: linked.into_iter().collect(),
-        // The References of each notification start with this, and so do those of a reply to one.
+        // A reply names this id, or a notification's id from which the mailbox derives it.
         email_message_ids: summary
             .encoded_id
             .iter()

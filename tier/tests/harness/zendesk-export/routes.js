@@ -64,7 +64,10 @@ export function supportRoutes(data) {
         max_count: 100,
       });
     }
-    return withIdentities(data, request, byOffset(request, "users", existing(data.users, ids)));
+    const shown = existing(data.users, ids).filter(
+      ({ active }) => active || request.query.get("include_deleted") === "true",
+    );
+    return withIdentities(data, request, byOffset(request, "users", shown));
   }
 
   function tickets(request) {
