@@ -219,9 +219,11 @@ impl ApiClient {
     fn refusal(&self, Answer { status, body, .. }: &Answer) -> Failure {
         let body: Value = serde_json::from_slice(body).unwrap_or_default();
         let message = body["error"]["message"].as_str().map(str::to_owned);
+        // Another kind of server may refuse the key too.
+        let is_installation = message.is_some();
         let message = message.unwrap_or_else(|| format!("{} answered {status}", self.origin));
         match *status {
-            StatusCode::UNAUTHORIZED => {
+            StatusCode::UNAUTHORIZED if is_installation => {
                 let message = format!("the key in {KEY} is wrong, expired or revoked");
                 Failure::new(Kind::Refused, message).remedy(KEY_REMEDY)
             }

@@ -21,7 +21,7 @@ use std::time::Duration;
 pub struct Options {
     /// The address of the staff's pages.
     pub url: String,
-    /// The name or id of the mailbox, if the workspace has several.
+    /// The name or id of the mailbox; by default the last run's, or the workspace's only one.
     pub mailbox: Option<String>,
     /// The folder of the state and of the file of skipped things.
     pub folder: PathBuf,
@@ -47,15 +47,16 @@ pub(crate) async fn import<S: Source>(source: &S, workspace: Workspace, options:
     let _lock = (!options.is_dry_run).then(|| state::lock(folder)).transpose()?;
     let installation = workspace.api.origin().to_owned();
     let sides = Sides { source: source.address(), installation, workspace: workspace.id.clone() };
-    let state = State::read(folder, sides)?;
+    let mut state = State::read(folder, sides)?;
+    state.mailbox = Some(workspace.mailbox.id.clone());
     state.check_against(folder, summary.cases)?;
     let skipped = (!options.is_dry_run).then(|| SkippedFile::open(folder)).transpose()?;
 
     let (name, mailbox) = (terminal::line(&workspace.name), terminal::line(&workspace.mailbox.name));
     println!("From {} into the workspace {name}, with the mailbox {mailbox}.", source.address());
     if !options.is_dry_run {
-        let start =
-            if state.positions.is_empty() { "starts from the beginning" } else { "continues an earlier run" };
+        let is_first = state.items.is_empty() && state.positions.is_empty();
+        let start = if is_first { "starts from the beginning" } else { "continues an earlier run" };
         println!("This {start}. You can stop it at any time: {} remembers its progress.", folder.display());
     }
     let state = RefCell::new(state);

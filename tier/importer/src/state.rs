@@ -19,6 +19,8 @@ const FRESH_START: &str = "give another folder with --state: an import from the 
 #[serde(default)]
 pub(crate) struct State {
     sides: Sides,
+    /// The id of the last run's mailbox.
+    pub(crate) mailbox: Option<String>,
     /// The items of the small sets, by their ids in the source.
     pub(crate) items: BTreeMap<Thing, BTreeMap<String, Remembered>>,
     /// The articles whose text may be stored without its pictures.
@@ -76,6 +78,12 @@ pub(crate) fn hash(content: &[u8]) -> String {
 }
 
 impl State {
+    /// The mailbox of a folder's last run into a workspace. [`Self::read`] reports what is wrong with a folder.
+    pub(crate) fn last_mailbox(folder: &Path, workspace: &str) -> Option<String> {
+        let state: Self = serde_json::from_slice(&fs::read(folder.join(FILE)).ok()?).ok()?;
+        state.mailbox.filter(|_| state.sides.workspace == workspace)
+    }
+
     pub(crate) fn read(folder: &Path, sides: Sides) -> Result<Self> {
         let path = folder.join(FILE);
         let bytes = match fs::read(&path) {

@@ -3,6 +3,7 @@
 use crate::Result;
 use crate::api_client::{ApiClient, KEY_REMEDY, Refusable};
 use crate::run::Options;
+use crate::state::State;
 use hyper::Method;
 use node::failure::{Failure, Kind};
 use serde::de::{DeserializeOwned, IgnoredAny};
@@ -65,7 +66,11 @@ struct Export<T> {
 impl Workspace {
     pub(crate) async fn connect(options: &Options) -> Result<Self> {
         let api = ApiClient::new(&options.url)?;
-        let Key { workspace: Named { id, name }, rights } = api.get("/me").await?;
+        let Key { workspace: Named { id, name }, rights } =
+            api.get("/me").await.map_err(|failure| match failure.remedy {
+                None => failure.remedy("give the address at which staff sign in with --url"),
+                Some(_) => failure,
+            })?;
         let lacking: Vec<&str> =
             RIGHTS.into_iter().filter(|one| !rights.iter().any(|own| own == one)).collect();
         if !lacking.is_empty() {
@@ -73,7 +78,8 @@ impl Workspace {
             let remedy = format!("{KEY_REMEDY}, with the role Administrator for the whole account");
             return Err(Failure::new(Kind::Refused, message).remedy(remedy));
         }
-        let mailbox = mailbox(api.list("/touchpoints").await?, options.mailbox.as_deref())?;
+        let wanted = options.mailbox.clone().or_else(|| State::last_mailbox(&options.folder, &id));
+        let mailbox = mailbox(api.list("/touchpoints").await?, wanted.as_deref())?;
         Ok(Self { api: api.outlasting_outages(), id, name, mailbox })
     }
 

@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { runsOf, saveRule } from "../harness/automations/rules.js";
-import { caseOf, threadOf } from "../harness/cases/company.js";
+import { caseOf, simulatedMailbox, threadOf } from "../harness/cases/company.js";
 import { company, setUp } from "../harness/company.js";
 import { lineMailbox } from "../harness/mail/line-servers.js";
 import { LOOPBACK } from "../harness/mail/servers.js";
@@ -105,6 +105,7 @@ describe("an import from Zendesk", () => {
       [{ credentials: { ZENDESK_EMAIL: email, ZENDESK_API_TOKEN: "wrong" } }, 6, /refuses ZENDESK_EMAIL/],
       [withToken(agentToken), 6, /Tomás Vidal, who is no administrator/],
       [withToken(narrowToken), 6, /scope 'read'/],
+      [{ url: zendesk.url }, 6, /answered 40.*address at which staff sign in/s],
       [{ key: "wrong" }, 6, /key in CENTRALITA_API_KEY is wrong/],
       [{ key: supervisor.secret }, 6, /key lacks these rights: .*cases\.import/],
       [{ args: ["--mailbox", "Sales"] }, 2, /no mailbox 'Sales'/],
@@ -340,6 +341,7 @@ describe("an import from Zendesk", () => {
     const articlePath = ({ id }) => `/articles/${stored.find(({ slug }) => slug.includes(id)).id}`;
     await api.patch(articlePath(returns), { body: "A draft that is being written here" });
     await api.delete(articlePath(models));
+    await simulatedMailbox(firm, "later@centre.test");
 
     change.updateTicket(onHold, { status: "solved" });
     change.updateTicket(pending, { status: "closed", assignee_id: USER.secondAgent });

@@ -92,8 +92,8 @@ impl<S: Source> CaseLoader<'_, S> {
     }
 
     fn remark_on_references(&self, ticket: &Ticket) -> Result {
-        let Ticket { number, group_id, agent_id, linked_numbers, .. } = ticket;
-        let remark = |text: String| self.run.remark(Thing::Case, &number.to_string(), "", &text);
+        let Ticket { number, subject, group_id, agent_id, linked_numbers, .. } = ticket;
+        let remark = |text: String| self.run.remark(Thing::Case, &number.to_string(), subject, &text);
         if let Some(id) = group_id.as_ref().filter(|id| !self.mapping.queues.contains_key(*id)) {
             remark(format!(
                 "it goes to the mailbox's first queue, because its group {id} has no queue here"

@@ -35,7 +35,7 @@ pub(super) async fn copy(
                 Err(ReadError::Passing(cause)) if !is_last_attempt => return Err(ReadError::Passing(cause)),
                 Err(ReadError::Passing(cause) | ReadError::Lasting(cause)) => {
                     let remark = format!("its file '{}' is left out: {cause}", file.name);
-                    run.remark(Thing::Case, &ticket.number.to_string(), "", &remark)?;
+                    run.remark(Thing::Case, &ticket.number.to_string(), &ticket.subject, &remark)?;
                     message.missing_files.push(file.name);
                 }
                 Err(fatal) => return Err(fatal),

@@ -104,6 +104,11 @@ fn values(company: &Company) -> Values {
     name.into_iter().chain(domains).chain(fields).collect()
 }
 
+/// The warning about a record whose company cannot be found.
+pub(super) fn missing(source_id: &str) -> Wording {
+    format!("its company '{source_id:.80}' is left out, because that was deleted or not imported").into()
+}
+
 /// The id of an imported company; empty if there is none.
 pub(super) async fn find(tx: &Tx, account: &str, source_id: &str) -> Result<String> {
     if source_id.is_empty() {

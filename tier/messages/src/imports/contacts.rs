@@ -42,7 +42,7 @@ pub async fn import(store: &Store, domain: &Domain, given: &ImportedContact) -> 
     let mut tx = store.begin().await?;
     let company = imported_companies::find(&tx, account, &given.company_source_id).await?;
     if company.is_empty() && !given.company_source_id.is_empty() {
-        warnings.push(left_out(&given.company_source_id, "there is no such company"));
+        warnings.push(imported_companies::missing(&given.company_source_id));
     }
     tx.exclusively(account).await?;
     let source = Source { scope: account, kind: Entity::Contact, id: &given.source_id };

@@ -16,7 +16,7 @@ export const staff = {
   "import_about.templates":
     "Use a CSV file with the columns name, collection, channel, language and text. Each row holds a template’s text for one channel and language.",
   "import_about.cases":
-    "Use a CSV file with one message in each row, and the columns id, subject, state, email, created, sent, author and text. Cases are matched by their ID in the old system. An import sends nothing and triggers no rules.",
+    "Use a CSV file with one message in each row, and the columns id, subject, state, email, created, sent, author and text. Cases are matched by their ID in the old system. An import sends nothing and triggers no rules. For a whole Zendesk account, use the command “centralita import zendesk” instead.",
   "import_export.people": "Export people",
   "import_export.queues": "Export queues",
   "import_export.contacts": "Export contacts",

@@ -17,7 +17,7 @@ export const staff = {
   "import_about.templates":
     "Un archivo CSV con las columnas nombre, colección, canal, idioma y texto. Cada fila es un texto de una plantilla.",
   "import_about.cases":
-    "Un archivo CSV con un mensaje en cada fila y las columnas id, asunto, estado, correo, creado, enviado, autor y texto. Los casos se identifican por su ID en el sistema anterior. La importación no envía nada ni activa ninguna regla.",
+    "Un archivo CSV con un mensaje en cada fila y las columnas id, asunto, estado, correo, creado, enviado, autor y texto. Los casos se identifican por su ID en el sistema anterior. La importación no envía nada ni activa ninguna regla. Para una cuenta entera de Zendesk, usa el comando «centralita import zendesk».",
   "import_export.people": "Exportar personas",
   "import_export.queues": "Exportar colas",
   "import_export.contacts": "Exportar contactos",

@@ -20,7 +20,7 @@ pub(crate) struct Args {
     /// which decides the workspace.
     #[arg(long)]
     url: String,
-    /// The name or id of the mailbox through which the cases are answered, if the workspace has several.
+    /// The name or id of the mailbox through which the cases are answered, if the workspace has several. Later runs remember it.
     #[arg(long)]
     mailbox: Option<String>,
     /// Show the counts, what becomes what, and what is left out, without storing anything.

@@ -71,7 +71,7 @@ impl Values {
         }
         let company = companies::find(tx, &mailbox.account, &given.company_source_id).await?;
         if company.is_empty() && !given.company_source_id.is_empty() {
-            leftovers.warnings.push(records::left_out(&given.company_source_id, "there is no such company"));
+            leftovers.warnings.push(companies::missing(&given.company_source_id));
         }
         Ok(Self {
             state: given.state,
