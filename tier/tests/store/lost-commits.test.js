@@ -6,14 +6,14 @@ import { randomUUID } from "node:crypto";
 import { after, before, describe, it } from "node:test";
 import { action, connect, LOOPBACK, saveRule } from "../harness/automations/rules.js";
 import { receiver } from "../harness/automations/webhook-receiver.js";
-import { simulatedMailbox } from "../harness/cases/company.js";
+import { caseOf, simulatedMailbox } from "../harness/cases/company.js";
 import { companyWithClock, JOB_LEASE_MS } from "../harness/clock.js";
 import { PASSWORD, persist, request, user } from "../harness/company.js";
 import { lineMailbox } from "../harness/mail/line-servers.js";
 import { cleanUp, needsPostgres, postgres, until } from "../harness/processes.js";
 import { commitProxy } from "../harness/store/commit-proxy.js";
 import { agentAt, simulatedLine } from "../harness/voice/company.js";
-import { caseOpening, newKey } from "../integrations/rest-api.js";
+import { caseOpening, importedCase, newKey } from "../integrations/rest-api.js";
 
 const RECOVERY_MAX_S = 10;
 const SEED = Number(process.env.SEED ?? 1);
@@ -21,7 +21,7 @@ const SEED = Number(process.env.SEED ?? 1);
 const COMMITS_MAX = 60;
 const ARGS = [...LOOPBACK, "--web-proxies", "127.0.0.1"];
 
-let database, proxy, firm, app, chat, agent, desk, mailbox, importTarget, hook, rule;
+let database, proxy, firm, api, app, chat, agent, desk, mailbox, importTarget, hook, rule;
 let lastAddress = 0;
 
 const count = async (rows) => Number(await database.sql(`SELECT COUNT(*) FROM ${rows}`));
@@ -169,6 +169,36 @@ const PARTS = {
       assert.ok(keys.size === 1 || (keys.size === 0 && !isAcknowledged), `${keys.size} requests`);
     },
   },
+  "import through the API": {
+    commits: 5,
+    async act(name) {
+      const send = (path, body) =>
+        until(() => api.send("POST", path, body).then((answer) => answer.status < 500 && answer.body));
+      const file = await send("/files?name=invoice.txt", Buffer.from(name));
+      const common = { state: "solved", contact_source_id: name, customer_email: `${name}@customer.test` };
+      const first = importedCase(importTarget, { ...common, external_id: `${name} 1` });
+      first.messages[0].file_ids = [file.id];
+      const second = importedCase(importTarget, {
+        ...common,
+        external_id: `${name} 2`,
+        linked_external_ids: [first.external_id],
+      });
+      await send("/imports/contacts", { contacts: [{ source_id: name, name }] });
+      return (await send("/imports/cases", { cases: [first, second] })).data;
+    },
+    async check(name, results) {
+      assert.deepEqual(
+        results.flatMap(({ warnings }) => warnings),
+        [],
+      );
+      const [first, second] = await Promise.all(results.map(({ id }) => caseOf(firm, id)));
+      assert.deepEqual([first.linked.length, second.linked.length], [1, 1]);
+      assert.equal(await count(`support_case WHERE external_id LIKE '${name} %'`), 2);
+      const path = `/conversations/${first.id}/messages`;
+      const [message, ...more] = (await api.all(path)).filter(({ kind }) => kind === "message");
+      assert.deepEqual([(await api.send("GET", `${path}/${message.number}/files/0`)).text, more], [name, []]);
+    },
+  },
 };
 
 /** A new conversation gets its case, and reaches its queue. */
@@ -215,6 +245,7 @@ describe("a commit whose answer is lost", needsPostgres, () => {
     await simulatedLine(firm, firm.support);
     agent = await agentAt(firm, "Ana", "204", [firm.support]);
     desk = await agent.desk();
+    api = await newKey(firm.web, firm);
     hook = await connect(firm, await receiver());
     rule = await saveRule(firm, "manual", [action("call", hook)], { is_manual: true });
     await firm.settle();
@@ -231,7 +262,6 @@ describe("a commit whose answer is lost", needsPostgres, () => {
   });
 
   it("opens one case for a request of the REST API that is repeated", async () => {
-    const api = await newKey(firm.web, firm);
     for (const takesEffect of [true, false]) {
       const [opening, headers] = [
         caseOpening(importTarget, { customer_name: newName() }),
