@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { before, describe, it } from "node:test";
-import { agentAtDesk, DAY_MS, simulatedMailbox, threadOf } from "../harness/cases/company.js";
+import { runsOf, saveRule } from "../harness/automations/rules.js";
+import { agentAtDesk, DAY_MS, settledCase, simulatedMailbox, threadOf } from "../harness/cases/company.js";
 import { company } from "../harness/company.js";
 import { sharedAccount } from "../harness/shared-account.js";
 import { runSql } from "../harness/store/sql.js";
@@ -105,6 +106,8 @@ describe("an import through the REST API", () => {
     const table = [
       ["nothing", () => {}, "updated"],
       ["a priority", ({ id }) => api.patch(`/cases/${id}`, { priority: 3 }), "kept"],
+      ["an owner", ({ id }) => firm.admin.call("cases/update", { id, update: { owner: "" } }), "kept"],
+      ["a queue", ({ id }) => api.patch(`/cases/${id}`, { queue_id: firm.billing, agent_id: ana.agent }), "kept"],
       ["a note", ({ id }) => api.post(`/cases/${id}/messages`, { kind: "note", text: "Called her" }), "kept"],
       ["a reply", ({ id }) => api.post(`/cases/${id}/messages`, { kind: "message", text: "Sorry" }), "kept"],
     ];
@@ -130,6 +133,97 @@ describe("an import through the REST API", () => {
         );
       assert.deepEqual([(await importOne("cases", later)).outcome, facts()], ["unchanged", factsBefore], name);
     }
+  });
+
+  it("updates a case that has lost its owner or its queue without anybody's work", async () => {
+    const [leaver, absentee] = [await firm.agent("Lea"), await firm.agent("Abe")];
+    const absence = { absent_from: Date.now() - DAY_MS, absent_until: Date.now() + DAY_MS, deputy: ana.agent };
+    const { id: queue_id } = await firm.admin.call("Admin/CreateQueue", { settings: { name: "Repairs" } });
+    const table = [
+      [{ state: "pending", agent_id: leaver.agent }, "open", [firm.support], /'Lea' is disabled or deleted/],
+      [{ state: "pending", queue_id }, "open", [firm.support], /'Repairs' is disabled or deleted/],
+      [{ state: "solved", queue_id }, "open", [firm.support], /'Repairs' is disabled or deleted/],
+      [{ state: "open", agent_id: absentee.agent }, "closed", [], /^$/],
+    ].map(([values, ...expected]) => [ticket(values), ...expected]);
+    for (const [given] of table) await importOne("cases", given);
+    await api.patch(`/people/${leaver.id}`, { disabled: true });
+    await firm.admin.call("absence/save", { user: absentee.id, absence });
+    await firm.admin.call("Admin/DeleteQueue", { id: queue_id });
+    await firm.settle();
+
+    for (const [given, state, inboxes, warning] of table) {
+      const result = await importOne("cases", { ...given, state, messages: [message("2")] });
+      const stored = await settledCase(firm, result.id);
+      assert.deepEqual([result.outcome, stored.state, stored.inboxes], ["updated", state, inboxes]);
+      assert.match(`${result.warnings}`, warning);
+    }
+  });
+
+  it("brings a customer's late message to an agent, also after work here, and runs no rule", async () => {
+    const update = (id, changes) => firm.admin.call("cases/update", { id, update: changes });
+    const mergeAway = async (id) => {
+      const target = await importOne("cases", ticket({ state: "pending", queue_id: firm.billing }));
+      await api.post(`/cases/${id}/merge`, { into_case_id: target.id });
+      await update(target.id, { state: "pending" });
+      return { target: target.id };
+    };
+    const snooze = async (id) => {
+      await ana.call("conversations/snooze", { conversation: await ana.take(id), until: Date.now() + DAY_MS });
+    };
+    const solveAtDesk = async (id) => {
+      await ana.desk.say(await ana.take(id), "We have one");
+      await ana.leave(id, { state: "solved" });
+    };
+    const answered = [message("2"), message("3", { kind: "agent", sent_at: daysAgo(399) })];
+    const table = [
+      ["paused", (id) => update(id, { state: "on_hold" }), {}, "open", [firm.support]],
+      ["solved", solveAtDesk, {}, "open", [ana.agent]],
+      ["closed", (id) => update(id, { state: "closed" }), {}, "open", [firm.support]],
+      ["merged", mergeAway, {}, "open", [firm.billing]],
+      ["snoozed", snooze, {}, "open", []],
+      ["open there", (id) => update(id, { state: "solved" }), { messages: answered }, "open", [firm.support]],
+      ["done there", (id) => update(id, { state: "solved" }), { messages: answered, state: "solved" }, "solved", []],
+      ["spam", (id) => update(id, { removal: "spam" }), {}, "closed", []],
+    ];
+    const [ids, tickets] = [{}, {}];
+    for (const [name, work] of table) {
+      tickets[name] = ticket();
+      const { id } = await importOne("cases", tickets[name]);
+      ids[name] = (await work(id))?.target ?? id;
+    }
+    await firm.settle();
+    const rules = [];
+    for (const trigger of ["started", "message", "state_changed"])
+      rules.push(await saveRule(firm, trigger, [{ kind: "note", text: "A rule has run." }]));
+
+    for (const [name, , there, state, inboxes] of table) {
+      const given = { ...tickets[name], messages: [message("2")], ...there };
+      const { outcome, warnings } = await importOne("cases", given);
+      const stored = await settledCase(firm, ids[name]);
+      assert.deepEqual([outcome, stored.state, stored.inboxes], ["kept", state, inboxes], name);
+      assert.match(warnings.at(-1), state === "open" ? /open for an agent/ : /no agent is told/, name);
+      await importOne("cases", given);
+      const lines = (await threadOf(firm, ids[name])).filter(({ event }) => event === "import_late_message");
+      assert.equal(lines.length, state === "open" ? 1 : 0, name);
+    }
+    const { latest } = await settledCase(firm, ids.snoozed);
+    assert.deepEqual([latest.snoozed_until, latest.waits_since > 0], [null, true]);
+    assert.deepEqual(await runsOf(firm), []);
+    for (const id of rules) await firm.admin.call("rules/delete", { id });
+    await ana.leave(ids.snoozed, { state: "pending" });
+    await solveAtDesk(ids.solved);
+  });
+
+  it("of a single case leaves the state of one that was worked on here", async () => {
+    const given = ticket();
+    const { id } = await api.post("/cases/import", given);
+    await api.patch(`/cases/${id}`, { state: "pending" });
+    const { state, import_warnings } = await api.post("/cases/import", {
+      ...given,
+      messages: [message(undefined, { text: "Well?" })],
+    });
+    assert.equal(state, "pending");
+    assert.match(`${import_warnings}`, /no agent is told/);
   });
 
   it("of a single case keeps the values that it leaves out, and one of whole cases follows a new customer", async () => {

@@ -97,10 +97,18 @@ async fn take_replies_from_conversation(tx: &Tx, case: &mut Case) -> Result {
 /// Moves a case to another state. The caller deals with its conversations, and saves it.
 #[store::boxed_future]
 pub(crate) async fn enter(tx: &mut Tx, case: &mut Case, state: State) -> Result {
-    let (former, now) = (case.state, tx.now());
+    let former = case.state;
     if state == former {
         return Ok(());
     }
+    enter_quietly(tx, case, state).await?;
+    let trigger_event = TriggerEvent::of_case(case, Event::StateChanged, case.state_since);
+    triggers::raise(tx, TriggerEvent { former_state: Some(former), ..trigger_event }).await
+}
+
+/// The same without rules, for a state that the case does not have.
+pub(crate) async fn enter_quietly(tx: &Tx, case: &mut Case, state: State) -> Result {
+    let (former, now) = (case.state, tx.now());
     if former == State::Solved && state != State::Closed {
         facts::reopen(tx, case).await?;
         metrics::count_case(tx, CaseEvent::Reopened);
@@ -123,8 +131,7 @@ pub(crate) async fn enter(tx: &mut Tx, case: &mut Case, state: State) -> Result 
     if former == State::Open && case.failure == Failure::New {
         case.failure = Failure::Known;
     }
-    let trigger_event = TriggerEvent::of_case(case, Event::StateChanged, now);
-    triggers::raise(tx, TriggerEvent { former_state: Some(former), ..trigger_event }).await
+    Ok(())
 }
 
 async fn solve(tx: &Tx, case: &mut Case, now: i64) -> Result {

@@ -35,6 +35,14 @@ pub(crate) async fn request(tx: &Tx, domain: &str) -> Result {
     tx.run("DELETE FROM mark WHERE name = $1", args![format!("{MARK}{domain}")]).await
 }
 
+/// The same for the domain of a case, if that is in a deleted queue. It stays there while it is solved.
+pub(crate) async fn request_if_queue_is_deleted(tx: &Tx, case: &Case) -> Result {
+    if cluster_config::settings_of(tx, &case.queue).await?.deleted {
+        request(tx, &case.domain).await?;
+    }
+    Ok(())
+}
+
 /// The domains whose check is due.
 pub async fn due_domains(store: &Store) -> Result<Vec<String>> {
     let sql = format!(

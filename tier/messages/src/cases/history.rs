@@ -1,10 +1,12 @@
 //! The lines in a case's thread that tell staff what has happened to it.
 
 use crate::accounts::cluster_config;
+use crate::base::limits::PAGE;
 use crate::cases::content::Content;
 use crate::cases::row::Case;
 use crate::content::message::{self, Draft, Kind};
 use crate::conversations::conversation;
+use crate::conversations::threads::Thread;
 use crate::customers::companies;
 use crate::customers::custom_fields::{self, Entity};
 use crate::{Result, Tx};
@@ -40,7 +42,7 @@ pub(crate) async fn add_changes(tx: &mut Tx, former: &Case, case: &Case, by: &st
     Ok(changes.into_iter().map(|(name, _)| name.to_owned()).collect())
 }
 
-/// The same for the subject and the fields.
+/// Adds the lines for a new subject and new values of fields, and returns the names of those.
 pub(crate) async fn add_content_changes(
     tx: &mut Tx,
     case: &Case,
@@ -65,4 +67,11 @@ pub(crate) async fn add_content_changes(
         add(tx, case, "case_fields", by, &lines.join("; ")).await?;
     }
     Ok(changed)
+}
+
+/// Whether a person or a rule has chosen an owner, a queue or a priority in a thread. In doubt, it says so.
+pub(crate) async fn has_routing_change(tx: &Tx, thread: &Thread) -> Result<bool> {
+    let lines = message::first_events(tx, thread).await?;
+    let is_change = |event: &str| matches!(event, "case_owner" | "case_queue" | "case_priority");
+    Ok(lines.len() == PAGE || lines.iter().any(|line| is_change(&line.body.event)))
 }

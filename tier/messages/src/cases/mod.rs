@@ -49,7 +49,7 @@ mod quoted_numbers;
 pub mod recalculation;
 pub mod relations;
 pub(crate) mod removal;
-mod reopening;
+pub(crate) mod reopening;
 pub mod replies;
 pub(crate) mod returning;
 pub mod row;

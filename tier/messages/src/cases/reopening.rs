@@ -1,11 +1,11 @@
-//! Opens a case again without a message from its customer, as after a reminder or a bounce.
+//! Opens a case again without a message through its channel, as after a reminder, a bounce or an import.
 
-use crate::cases::row::Case;
+use crate::cases::row::{Case, Reservation};
 use crate::cases::state::State;
-use crate::cases::{changes, history, locking, notices, shared_threads};
+use crate::cases::{changes, history, locking, notices, ownership, shared_threads};
 use crate::content::message::Draft;
 use crate::conversations::conversation::{self, Origin};
-use crate::conversations::lifecycle;
+use crate::conversations::{lifecycle, snoozes};
 use crate::{Result, Tx};
 
 /// Brings a locked case back to its owner, and adds a line with the cause. If it cannot have a conversation, it is open in
@@ -28,6 +28,30 @@ pub(crate) async fn resume(tx: &mut Tx, mut case: Case, cause: Draft) -> Result 
         changes::enter(tx, &mut case, State::Open).await?;
         changes::save(tx, &mut case).await?;
     }
+    notices::tell_followers(tx, &case, "").await?;
+    history::append(tx, &case, cause).await
+}
+
+/// Lets a locked case await a reply, at the desk that has it or in an inbox. It starts no conversation and triggers no rule.
+#[store::boxed_future]
+pub(crate) async fn open_quietly(tx: &mut Tx, mut case: Case, cause: Draft) -> Result {
+    if let Some(open) = locking::open_conversations(tx, &case).await?.pop() {
+        case.point_at(&open);
+        snoozes::end(tx, &open).await?;
+        conversation::await_answer(tx, &open.id, tx.now()).await?;
+        open.wake(tx);
+    } else if case.state != State::Open {
+        // The reports count a closed case as reopened too.
+        if case.state == State::Closed {
+            case.state = State::Solved;
+        }
+        changes::enter_quietly(tx, &mut case, State::Open).await?;
+        if !case.owner.is_empty() {
+            ownership::reserve(tx, &mut case, Reservation::Assigned).await?;
+        }
+    }
+    case.sla.0.awaits_since.get_or_insert(tx.now());
+    changes::refresh(tx, &mut case).await?;
     notices::tell_followers(tx, &case, "").await?;
     history::append(tx, &case, cause).await
 }

@@ -287,6 +287,11 @@ pub async fn after(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Res
     }
 }
 
+/// The first page of a thread's lines for staff.
+pub(crate) async fn first_events(db: &Db, thread: &Thread) -> Result<Vec<Message>> {
+    select(db, thread, View::All, "AND kind = 'event' AND number > ?", 0).await
+}
+
 /// One message.
 pub async fn get(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Result<Message> {
     find(db, thread, view, number).await?.ok_or(Error::Unknown("message"))

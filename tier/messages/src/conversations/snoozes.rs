@@ -43,7 +43,8 @@ pub async fn set(tx: &mut Tx, id: &ConversationId, agent: &str, until: Option<i6
     message::append(tx, &thread, &conversation, event).await.map(drop)
 }
 
-async fn end(tx: &mut Tx, conversation: &conversation::Conversation) -> Result {
+/// Ends the snooze of a locked conversation, if it has one.
+pub(crate) async fn end(tx: &mut Tx, conversation: &conversation::Conversation) -> Result {
     if conversation.snoozed_until.is_none() {
         return Ok(());
     }

@@ -466,9 +466,10 @@ export const refusals = {
   import_no_author: "«{typed}» no es un tipo de autor. Escribe customer, agent o note.",
   import_no_customer: "El caso no tiene cliente. Indica una dirección de correo, un teléfono o un nombre.",
   import_value_left_out: "El valor «{value}» no cabe en {name}, y solo se conserva en el historial del caso.",
+  import_holder_gone: "«{name}» está desactivado o eliminado, así que no recibe el caso.",
   import_unseen_message:
     "El cliente ha escrito allí desde que el caso se cambió aquí, y no se avisa a ningún agente. Revisa el caso.",
-  import_case_kept: "El caso se cambió aquí, así que su estado y sus demás valores se quedan como están.",
+  import_case_kept: "El caso se cambió aquí, así que su estado y sus demás valores ya no siguen a la importación.",
   import_beyond_retention:
     "Se eliminará pronto, porque este espacio de trabajo conserva las conversaciones {retention_days} días.",
   import_missing_author: "Un mensaje no tiene autor. Escribe customer, agent o note.",

@@ -8,6 +8,7 @@ mod messages;
 mod steps;
 mod storing;
 mod values;
+mod work_here;
 
 pub use given::{ImportedCase, ImportedMessage, Rating};
 pub use steps::{import, missing_author, missing_messages, preview};

@@ -4,11 +4,12 @@ use super::customer::Customer;
 use super::given::{ImportedCase, ImportedMessage};
 use super::messages::{self, Prepared};
 use super::values::{Leftovers, Values};
+use super::work_here;
 use crate::accounts::{cluster_config, domains};
 use crate::base::limits::{self, TEXT_MAX};
-use crate::cases::row::{Case, Removal};
+use crate::cases::row::Case;
 use crate::cases::state::State;
-use crate::cases::{changes, locking, tracking};
+use crate::cases::{changes, check, history, locking, tracking};
 use crate::content::message::{Draft, Kind};
 use crate::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
 use crate::conversations::threads::{self, Details, Thread};
@@ -17,10 +18,8 @@ use crate::customers::custom_fields::Entity;
 use crate::customers::{contacts, opt_outs};
 use crate::imports::outcome::{Imported, Outcome};
 use crate::imports::records::{self, Source};
-use crate::thread_cache::access as thread_cache;
-use crate::thread_cache::state::ConversationState;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{CaseId, ConversationId, DAY_MS, Db, Error, Result, Tx, new_id};
+use crate::{CaseId, ConversationId, DAY_MS, Db, Error, Result, Tx, Wording, new_id};
 
 /// The names of the fingerprints of the values that the last import was given, and of what it has left here.
 const GIVEN: &str = "given";
@@ -104,7 +103,8 @@ impl<'a> Import<'a> {
         let last = self.source().find(tx).await?.filter(|record| record.id == *case.id).unwrap_or_default();
         let is_untouched = match last.last_values.get(STORED) {
             Some(stored) => {
-                *stored == stored_fingerprint(tx, &case, &thread, &conversation, &present).await?
+                *stored == work_here::fingerprint(tx, &case, &thread, &conversation, &present).await?
+                    && !history::has_routing_change(tx, &thread).await?
             }
             // An earlier release has imported it.
             None => case.revision == 1,
@@ -120,7 +120,7 @@ impl<'a> Import<'a> {
         if decision == Outcome::Kept {
             self.leftovers.warnings.push(wording!(
                 "import_case_kept",
-                "the case was changed here, so its state and its other values stay as they are"
+                "the case was changed here, so its state and its other values no longer follow the import"
             ));
         }
         Ok(Some(Known { case, thread, conversation, present, is_untouched, has_new_customer, decision }))
@@ -168,7 +168,7 @@ impl<'a> Import<'a> {
         set_clocks(tx, &mut case, &added).await?;
         tracking::add(tx, &mut case).await?;
         values.set_tags(tx, &conversation, &defaults).await?;
-        let stored = stored_fingerprint(tx, &case, &thread, &conversation, &values).await?;
+        let stored = work_here::fingerprint(tx, &case, &thread, &conversation, &values).await?;
         self.remember(tx, &case, &thread, stored).await?;
         Ok(result(&case, Outcome::Created, &added))
     }
@@ -219,29 +219,28 @@ impl<'a> Import<'a> {
             values.set(tx, &mut case, &details, self.given.state_since()).await?;
             follow_case(tx, &mut conversation, &case).await?;
             values.set_tags(tx, &conversation, &present).await?;
+            check::request_if_queue_is_deleted(tx, &case).await?;
             present = values;
         }
         let (added, has_new_events) = self.add_history(tx, &thread, &conversation, prepared).await?;
-        let has_unseen_message = !is_untouched && added.iter().any(|message| message.is_customers());
-        if has_unseen_message {
-            self.leftovers.warnings.push(wording!(
-                "import_unseen_message",
-                "the customer has written there since the case was changed here, and no agent is told: look at the case"
-            ));
-        }
         if case.conversation == conversation.id && (decision == Outcome::Updated || !added.is_empty()) {
             set_clocks(tx, &mut case, &added).await?;
             changes::refresh(tx, &mut case).await?;
         }
         if !added.is_empty() || decision != Outcome::Unchanged {
             let stored = match is_untouched {
-                true => stored_fingerprint(tx, &case, &thread, &conversation, &present).await?,
+                true => work_here::fingerprint(tx, &case, &thread, &conversation, &present).await?,
                 false => String::new(),
             };
             self.remember(tx, &case, &thread, stored).await?;
         }
+        let has_late_message = !is_untouched && added.iter().any(|message| message.is_customers());
+        if has_late_message {
+            let is_open = work_here::open_for_agent(tx, &case, self.given, &added).await?;
+            self.leftovers.warnings.push(late_message_warning(is_open));
+        }
         let decision = match decision {
-            Outcome::Unchanged if has_unseen_message => Outcome::Kept,
+            Outcome::Unchanged if has_late_message => Outcome::Kept,
             Outcome::Unchanged if has_new_events => Outcome::Updated,
             other => other,
         };
@@ -294,19 +293,14 @@ impl<'a> Import<'a> {
     }
 }
 
-/// It changes when anybody works on the case: on its values, or with a note, a reply, a merge or its removal.
-async fn stored_fingerprint(
-    tx: &Tx,
-    case: &Case,
-    thread: &Thread,
-    conversation: &Conversation,
-    values: &Values,
-) -> Result<String> {
-    let read = |state: &ConversationState| (state.totals.notes, state.row.last_text);
-    let messages = thread_cache::read_conversation(tx, &conversation.id, read).await?;
-    let is_listed = case.merged_into.is_empty() && case.removal == Removal::None;
-    let stored = serde_json::json!([values, messages, case.conversation_count, is_listed, case.reminder_at]);
-    Ok(thread.key(tx)?.fingerprint(&stored.to_string()))
+fn late_message_warning(is_open: bool) -> Wording {
+    if is_open {
+        return "the customer has written there, so the case is open for an agent".to_owned().into();
+    }
+    wording!(
+        "import_unseen_message",
+        "the customer has written there since the case was changed here, and no agent is told: look at the case"
+    )
 }
 
 /// Ends the conversation at the time of its case's state, with its queue and its owner.

@@ -195,7 +195,13 @@ async fn usable(
         _ => resource.deleted,
     };
     if has_left {
-        leftovers.add(kind.word(), &resource.name);
+        let name = resource.name;
+        leftovers.lines.push(format!("{}: {name}", kind.word()));
+        leftovers.warnings.push(wording!(
+            "import_holder_gone",
+            "'{name}' is disabled or deleted, and so does not get the case",
+            name
+        ));
         return Ok(String::new());
     }
     Ok(id.to_owned())
