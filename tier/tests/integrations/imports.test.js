@@ -35,6 +35,17 @@ describe("an import through the REST API", () => {
     (await api.post(`/imports/${kind}`, { [kind]: [record], ...more })).data[0];
   const caseOf = ({ id }) => api.get(`/cases/${id}`);
 
+  async function assertRunsNoRule(work) {
+    await firm.settle();
+    const rules = [];
+    for (const trigger of ["started", "message", "state_changed", "field_changed"])
+      rules.push(await saveRule(firm, trigger, [{ kind: "note", text: "A rule has run." }]));
+    await work();
+    await firm.settle();
+    assert.deepEqual(await runsOf(firm), []);
+    for (const id of rules) await firm.admin.call("rules/delete", { id });
+  }
+
   it("keeps long texts, HTML, files, tags, ratings and people in copy, and reports what does not fit", async () => {
     const [long, file] = [
       "A long quoted history. ".repeat(3_000).trim(),
@@ -102,7 +113,7 @@ describe("an import through the REST API", () => {
   });
 
   it("updates a case outside the reports, unless it was worked on here", async () => {
-    const facts = () => runSql(account, "SELECT COUNT(*) FROM solution UNION ALL SELECT COUNT(*) FROM tagging");
+    const facts = () => runSql(account.server, "SELECT COUNT(*) FROM solution UNION ALL SELECT COUNT(*) FROM tagging");
     const table = [
       ["nothing", () => {}, "updated"],
       ["a priority", ({ id }) => api.patch(`/cases/${id}`, { priority: 3 }), "kept"],
@@ -143,20 +154,22 @@ describe("an import through the REST API", () => {
       [{ state: "pending", agent_id: leaver.agent }, "open", [firm.support], /'Lea' is disabled or deleted/],
       [{ state: "pending", queue_id }, "open", [firm.support], /'Repairs' is disabled or deleted/],
       [{ state: "solved", queue_id }, "open", [firm.support], /'Repairs' is disabled or deleted/],
+      [{ state: "pending", agent_id: absentee.agent }, "open", [ana.agent], /^$/],
       [{ state: "open", agent_id: absentee.agent }, "closed", [], /^$/],
     ].map(([values, ...expected]) => [ticket(values), ...expected]);
     for (const [given] of table) await importOne("cases", given);
     await api.patch(`/people/${leaver.id}`, { disabled: true });
     await firm.admin.call("absence/save", { user: absentee.id, absence });
     await firm.admin.call("Admin/DeleteQueue", { id: queue_id });
-    await firm.settle();
 
-    for (const [given, state, inboxes, warning] of table) {
-      const result = await importOne("cases", { ...given, state, messages: [message("2")] });
-      const stored = await settledCase(firm, result.id);
-      assert.deepEqual([result.outcome, stored.state, stored.inboxes], ["updated", state, inboxes]);
-      assert.match(`${result.warnings}`, warning);
-    }
+    await assertRunsNoRule(async () => {
+      for (const [given, state, inboxes, warning] of table) {
+        const result = await importOne("cases", { ...given, state, messages: [message("2")] });
+        const stored = await settledCase(firm, result.id);
+        assert.deepEqual([result.outcome, stored.state, stored.inboxes], ["updated", state, inboxes]);
+        assert.match(`${result.warnings}`, warning);
+      }
+    });
   });
 
   it("brings a customer's late message to an agent, also after work here, and runs no rule", async () => {
@@ -171,14 +184,21 @@ describe("an import through the REST API", () => {
       await ana.call("conversations/snooze", { conversation: await ana.take(id), until: Date.now() + DAY_MS });
     };
     const solveAtDesk = async (id) => {
-      await ana.desk.say(await ana.take(id), "We have one");
+      const conversation = await ana.take(id);
+      await ana.call("conversations/tag", { conversation, add: ["vip"] });
+      await ana.desk.say(conversation, "We have one");
       await ana.leave(id, { state: "solved" });
     };
+    await firm.admin.call("settings/save", { settings: { tags: ["vip"] } });
+    const leaver = await firm.agent("Lou");
+    const { id: queue } = await firm.admin.call("Admin/CreateQueue", { settings: { name: "Returns" } });
     const answered = [message("2"), message("3", { kind: "agent", sent_at: daysAgo(399) })];
     const table = [
       ["paused", (id) => update(id, { state: "on_hold" }), {}, "open", [firm.support]],
       ["solved", solveAtDesk, {}, "open", [ana.agent]],
       ["closed", (id) => update(id, { state: "closed" }), {}, "open", [firm.support]],
+      ["owner left", (id) => update(id, { state: "solved", owner: leaver.agent }), {}, "open", [firm.support]],
+      ["queue deleted", (id) => update(id, { state: "solved", queue }), {}, "open", [firm.support]],
       ["merged", mergeAway, {}, "open", [firm.billing]],
       ["snoozed", snooze, {}, "open", []],
       ["open there", (id) => update(id, { state: "solved" }), { messages: answered }, "open", [firm.support]],
@@ -191,25 +211,26 @@ describe("an import through the REST API", () => {
       const { id } = await importOne("cases", tickets[name]);
       ids[name] = (await work(id))?.target ?? id;
     }
-    await firm.settle();
-    const rules = [];
-    for (const trigger of ["started", "message", "state_changed"])
-      rules.push(await saveRule(firm, trigger, [{ kind: "note", text: "A rule has run." }]));
+    await api.patch(`/people/${leaver.id}`, { disabled: true });
+    await firm.admin.call("Admin/DeleteQueue", { id: queue });
 
-    for (const [name, , there, state, inboxes] of table) {
-      const given = { ...tickets[name], messages: [message("2")], ...there };
-      const { outcome, warnings } = await importOne("cases", given);
-      const stored = await settledCase(firm, ids[name]);
-      assert.deepEqual([outcome, stored.state, stored.inboxes], ["kept", state, inboxes], name);
-      assert.match(warnings.at(-1), state === "open" ? /open for an agent/ : /no agent is told/, name);
-      await importOne("cases", given);
-      const lines = (await threadOf(firm, ids[name])).filter(({ event }) => event === "import_late_message");
-      assert.equal(lines.length, state === "open" ? 1 : 0, name);
-    }
+    await assertRunsNoRule(async () => {
+      for (const [name, , there, state, inboxes] of table) {
+        const given = { ...tickets[name], messages: [message("2")], ...there };
+        const { outcome, warnings } = await importOne("cases", given);
+        const stored = await settledCase(firm, ids[name]);
+        assert.deepEqual([outcome, stored.state, stored.inboxes], ["kept", state, inboxes], name);
+        assert.match(warnings.at(-1), state === "open" ? /open for an agent/ : /no agent is told/, name);
+        await importOne("cases", given);
+        if (state !== "open") continue;
+        const thread = (await threadOf(firm, ids[name])).map(({ event, text }) => event || text);
+        const end = ["import_late_message", ...given.messages.map(({ text }) => text)];
+        assert.deepEqual(thread.slice(thread.indexOf(end[0])), end, name);
+      }
+    });
+    assert.deepEqual((await caseOf({ id: ids.solved })).tags, ["vip"]);
     const { latest } = await settledCase(firm, ids.snoozed);
     assert.deepEqual([latest.snoozed_until, latest.waits_since > 0], [null, true]);
-    assert.deepEqual(await runsOf(firm), []);
-    for (const id of rules) await firm.admin.call("rules/delete", { id });
     await ana.leave(ids.snoozed, { state: "pending" });
     await solveAtDesk(ids.solved);
   });

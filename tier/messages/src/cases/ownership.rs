@@ -32,6 +32,14 @@ pub(crate) async fn check_agent(db: &Db, domain: &str, id: &str) -> Result {
     Ok(())
 }
 
+/// Whether [`check_agent`] accepts an id.
+pub(crate) async fn can_work(db: &Db, domain: &str, id: &str) -> Result<bool> {
+    match check_agent(db, domain, id).await {
+        Err(Error::Unknown(_) | Error::Conflict(_)) => Ok(false),
+        checked => checked.map(|()| true),
+    }
+}
+
 /// Gives a case another owner, or none. It is not reserved.
 pub(crate) async fn set_owner(db: &Db, case: &mut Case, owner: &str) -> Result {
     owner.clone_into(&mut case.owner);

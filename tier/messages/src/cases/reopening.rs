@@ -1,8 +1,8 @@
 //! Opens a case again without a message through its channel, as after a reminder, a bounce or an import.
 
-use crate::cases::row::{Case, Reservation};
+use crate::cases::row::Case;
 use crate::cases::state::State;
-use crate::cases::{changes, history, locking, notices, ownership, shared_threads};
+use crate::cases::{changes, check, history, locking, notices, shared_threads};
 use crate::content::message::Draft;
 use crate::conversations::conversation::{self, Origin};
 use crate::conversations::{lifecycle, snoozes};
@@ -32,7 +32,8 @@ pub(crate) async fn resume(tx: &mut Tx, mut case: Case, cause: Draft) -> Result 
     history::append(tx, &case, cause).await
 }
 
-/// Lets a locked case await a reply, at the desk that has it or in an inbox. It starts no conversation and triggers no rule.
+/// Lets a locked case await a reply, at the desk that has it or in an inbox. It routes nothing, sends no notice and
+/// triggers no rule.
 #[store::boxed_future]
 pub(crate) async fn open_quietly(tx: &mut Tx, mut case: Case, cause: Draft) -> Result {
     if let Some(open) = locking::open_conversations(tx, &case).await?.pop() {
@@ -46,12 +47,9 @@ pub(crate) async fn open_quietly(tx: &mut Tx, mut case: Case, cause: Draft) -> R
             case.state = State::Solved;
         }
         changes::enter_quietly(tx, &mut case, State::Open).await?;
-        if !case.owner.is_empty() {
-            ownership::reserve(tx, &mut case, Reservation::Assigned).await?;
-        }
+        check::place_quietly(tx, &mut case).await?;
     }
     case.sla.0.awaits_since.get_or_insert(tx.now());
     changes::refresh(tx, &mut case).await?;
-    notices::tell_followers(tx, &case, "").await?;
     history::append(tx, &case, cause).await
 }

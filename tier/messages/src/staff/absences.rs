@@ -77,10 +77,7 @@ pub(crate) async fn stand_in(db: &Db, agent: &str) -> Result<Option<String>> {
     }
     let sql = "SELECT deputy FROM staff WHERE agent = $1 AND agent <> ''";
     let deputy: String = db.one(sql, args![agent]).await?.unwrap_or_default();
-    let can_work = match ownership::check_agent(db, &domain_of(agent), &deputy).await {
-        Ok(()) => !is_absent(db, &deputy).await?,
-        Err(Error::Unknown(_) | Error::Conflict(_)) => false,
-        Err(error) => return Err(error),
-    };
+    let can_work =
+        ownership::can_work(db, &domain_of(agent), &deputy).await? && !is_absent(db, &deputy).await?;
     Ok(Some(if can_work { deputy } else { String::new() }))
 }

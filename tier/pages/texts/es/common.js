@@ -623,8 +623,7 @@ export const staff = {
   "event.case_queue_deleted": "Se eliminó la cola {name}. El caso está ahora en: {text}",
   "event.case_queue_deleted.none": "Se eliminó la cola {name}, así que el caso necesita otra",
   "event.case_found": "El caso no estaba en la lista de nadie, y se ha devuelto",
-  "event.import_late_message":
-    "El cliente escribió en el sistema anterior. El mensaje está en la conversación importada.",
+  "event.import_late_message": "El cliente ha escrito en el sistema anterior",
   "event.import_leftovers": "Valores que no cupieron en la importación: {text}",
   "event.case_follow_up": "Continuación del caso #{text}",
   "event.case_spam": "{name} marcó el caso como spam",

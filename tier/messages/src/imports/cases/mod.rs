@@ -3,6 +3,7 @@
 
 mod customer;
 mod given;
+mod late_messages;
 mod links;
 mod messages;
 mod steps;

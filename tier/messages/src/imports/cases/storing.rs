@@ -4,12 +4,12 @@ use super::customer::Customer;
 use super::given::{ImportedCase, ImportedMessage};
 use super::messages::{self, Prepared};
 use super::values::{Leftovers, Values};
-use super::work_here;
+use super::{late_messages, work_here};
 use crate::accounts::{cluster_config, domains};
 use crate::base::limits::{self, TEXT_MAX};
 use crate::cases::row::Case;
 use crate::cases::state::State;
-use crate::cases::{changes, check, history, locking, tracking};
+use crate::cases::{changes, history, locking, tracking};
 use crate::content::message::{Draft, Kind};
 use crate::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
 use crate::conversations::threads::{self, Details, Thread};
@@ -19,7 +19,7 @@ use crate::customers::{contacts, opt_outs};
 use crate::imports::outcome::{Imported, Outcome};
 use crate::imports::records::{self, Source};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{CaseId, ConversationId, DAY_MS, Db, Error, Result, Tx, Wording, new_id};
+use crate::{CaseId, ConversationId, DAY_MS, Db, Error, Result, Tx, new_id};
 
 /// The names of the fingerprints of the values that the last import was given, and of what it has left here.
 const GIVEN: &str = "given";
@@ -219,11 +219,18 @@ impl<'a> Import<'a> {
             values.set(tx, &mut case, &details, self.given.state_since()).await?;
             follow_case(tx, &mut conversation, &case).await?;
             values.set_tags(tx, &conversation, &present).await?;
-            check::request_if_queue_is_deleted(tx, &case).await?;
             present = values;
         }
-        let (added, has_new_events) = self.add_history(tx, &thread, &conversation, prepared).await?;
-        if case.conversation == conversation.id && (decision == Outcome::Updated || !added.is_empty()) {
+        let has_late_message = !is_untouched && prepared.iter().any(|message| message.given.is_customers());
+        let mut opened = None;
+        if has_late_message {
+            opened = late_messages::open_case(tx, &mut thread, &conversation, self.given, &prepared).await?;
+            self.leftovers.warnings.push(late_messages::warning(opened.as_ref()));
+        }
+        let receiving = opened.as_ref().map_or(&conversation, |opened| &opened.conversation);
+        let (added, has_new_events) = self.add_history(tx, &thread, receiving, prepared).await?;
+        let needs_clocks = opened.is_none() && case.conversation == conversation.id;
+        if needs_clocks && (decision == Outcome::Updated || !added.is_empty()) {
             set_clocks(tx, &mut case, &added).await?;
             changes::refresh(tx, &mut case).await?;
         }
@@ -233,11 +240,6 @@ impl<'a> Import<'a> {
                 false => String::new(),
             };
             self.remember(tx, &case, &thread, stored).await?;
-        }
-        let has_late_message = !is_untouched && added.iter().any(|message| message.is_customers());
-        if has_late_message {
-            let is_open = work_here::open_for_agent(tx, &case, self.given, &added).await?;
-            self.leftovers.warnings.push(late_message_warning(is_open));
         }
         let decision = match decision {
             Outcome::Unchanged if has_late_message => Outcome::Kept,
@@ -291,16 +293,6 @@ impl<'a> Import<'a> {
             [(GIVEN.to_owned(), self.given_fingerprint(tx, thread)?), (STORED.to_owned(), stored)];
         self.source().save(tx, &case.id, last_values.into()).await
     }
-}
-
-fn late_message_warning(is_open: bool) -> Wording {
-    if is_open {
-        return "the customer has written there, so the case is open for an agent".to_owned().into();
-    }
-    wording!(
-        "import_unseen_message",
-        "the customer has written there since the case was changed here, and no agent is told: look at the case"
-    )
 }
 
 /// Ends the conversation at the time of its case's state, with its queue and its owner.

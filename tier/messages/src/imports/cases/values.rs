@@ -3,9 +3,9 @@
 use super::given::ImportedCase;
 use crate::accounts::cluster_config::{self, Kind};
 use crate::base::limits::{self, Fields, NAME_MAX, TAG_MAX, TAGS_MAX};
-use crate::cases::row::{Case, Reservation};
+use crate::cases::row::Case;
 use crate::cases::state::State;
-use crate::cases::{content, ownership, participants};
+use crate::cases::{check, content, ownership, participants};
 use crate::conversations::conversation::Conversation;
 use crate::conversations::threads::{Details, Thread};
 use crate::customers::custom_fields::Entity;
@@ -150,8 +150,8 @@ impl Values {
         case.queue.clone_from(&self.queue);
         case.company.clone_from(&self.company);
         ownership::set_owner(tx, case, &self.owner).await?;
-        if case.is_waiting && !case.owner.is_empty() {
-            ownership::reserve(tx, case, Reservation::Assigned).await?;
+        if !self.state.is_finished() {
+            check::place_quietly(tx, case).await?;
         }
         let subject = if self.subject == details.subject { String::new() } else { self.subject.clone() };
         content::write(tx, case, content::Content { subject, fields: self.fields.clone() }).await
@@ -188,10 +188,7 @@ async fn usable(
         return Ok(id.to_owned());
     }
     let has_left = match kind {
-        Kind::Agent => match ownership::check_agent(tx, &mailbox.domain, id).await {
-            Err(Error::Unknown(_) | Error::Conflict(_)) => true,
-            checked => checked.map(|()| false)?,
-        },
+        Kind::Agent => !ownership::can_work(tx, &mailbox.domain, id).await?,
         _ => resource.deleted,
     };
     if has_left {
