@@ -8,8 +8,8 @@ use crate::base::ids::CaseId;
 use crate::base::limits::PAGE;
 use crate::cases::place::{Cause, Person};
 use crate::cases::place_facts::Staffing;
-use crate::cases::row::{Case, Reservation};
-use crate::cases::state::{State, UNSOLVED};
+use crate::cases::row::Case;
+use crate::cases::state::UNSOLVED;
 use crate::cases::{changes, history, locking, metrics, ownership, reopening, returning, undelivered};
 use crate::content::message::{Draft, Kind};
 use crate::conversations::activity;
@@ -194,7 +194,7 @@ async fn remedy(tx: &mut Tx, mut case: Case, cause: Cause) -> Result {
             returning::announce_stand_in(tx, &case, &owner_name).await?;
         }
         Cause::QueueDeleted => {
-            let queue = successor(tx, &case).await?;
+            let queue = returning::successor(tx, &case).await?;
             ownership::reassign(tx, &mut case, &open, &former.owner, &queue).await?;
             let names =
                 (cluster_config::name(tx, &former.queue).await?, cluster_config::name(tx, &queue).await?);
@@ -206,38 +206,4 @@ async fn remedy(tx: &mut Tx, mut case: Case, cause: Cause) -> Result {
     let changed =
         changed.into_iter().filter(|(_, has_changed)| *has_changed).map(|(name, _)| name.to_owned());
     changes::trigger_fields(tx, &case, changed.collect()).await
-}
-
-/// Gives an unsolved case without a live conversation the queue and the owner that a check would give it, but triggers no
-/// rule. An open one then waits for that owner. The caller saves the case.
-pub(crate) async fn place_quietly(tx: &Tx, case: &mut Case) -> Result {
-    let mut owner = case.owner.clone();
-    if cluster_config::settings_of(tx, &case.queue).await?.deleted {
-        case.queue = successor(tx, case).await?;
-    } else if ownership::has_left_queue(case, &cluster_config::settings_of(tx, &owner).await?) {
-        owner.clear();
-    }
-    if !ownership::can_work(tx, &case.domain, &owner).await? {
-        owner.clear();
-    }
-    ownership::set_owner(tx, case, &owner).await?;
-    if case.state == State::Open {
-        returning::replace_absent_owner(tx, case).await?;
-        if !case.owner.is_empty() {
-            ownership::reserve(tx, case, Reservation::Assigned).await?;
-        }
-    }
-    Ok(())
-}
-
-/// The queue that was chosen for the cases of a deleted one, or else that of the case's touchpoint; optional.
-async fn successor(tx: &Tx, case: &Case) -> Result<String> {
-    let chosen = cluster_config::get(tx, &case.queue).await?.successor;
-    for queue in [chosen].into_iter().chain(cluster_config::get(tx, &case.touchpoint).await?.queues.0) {
-        let resource = cluster_config::get(tx, &queue).await?;
-        if resource.domain == case.domain && !resource.deleted {
-            return Ok(queue);
-        }
-    }
-    Ok(String::new())
 }

@@ -2,7 +2,7 @@
 
 use crate::cases::row::Case;
 use crate::cases::state::State;
-use crate::cases::{changes, check, history, locking, notices, shared_threads};
+use crate::cases::{changes, history, locking, notices, returning, shared_threads};
 use crate::content::message::Draft;
 use crate::conversations::conversation::{self, Origin};
 use crate::conversations::{lifecycle, snoozes};
@@ -47,7 +47,7 @@ pub(crate) async fn open_quietly(tx: &mut Tx, mut case: Case, cause: Draft) -> R
             case.state = State::Solved;
         }
         changes::enter_quietly(tx, &mut case, State::Open).await?;
-        check::place_quietly(tx, &mut case).await?;
+        returning::place_quietly(tx, &mut case).await?;
     }
     case.sla.0.awaits_since.get_or_insert(tx.now());
     changes::refresh(tx, &mut case).await?;

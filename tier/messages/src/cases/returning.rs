@@ -4,6 +4,7 @@ use crate::accounts::agent_statuses;
 use crate::accounts::cluster_config::{self, Resource};
 use crate::accounts::domains;
 use crate::cases::row::{Case, Reservation};
+use crate::cases::state::State;
 use crate::cases::{history, notices, ownership};
 use crate::delivery::routing_start::Start;
 use crate::staff::absences;
@@ -33,6 +34,40 @@ pub(crate) async fn replace_absent_owner(db: &Db, case: &mut Case) -> Result<Opt
 pub(crate) async fn announce_stand_in(tx: &mut Tx, case: &Case, absent: &str) -> Result {
     notices::tell_owner(tx, case, "").await?;
     history::add(tx, case, "case_owner_absent", absent, &cluster_config::name(tx, &case.owner).await?).await
+}
+
+/// Gives an unsolved case without a live conversation the queue and the owner that a check would give it, but triggers no
+/// rule. An open one then waits for that owner. The caller saves the case.
+pub(crate) async fn place_quietly(tx: &Tx, case: &mut Case) -> Result {
+    let mut owner = case.owner.clone();
+    if cluster_config::settings_of(tx, &case.queue).await?.deleted {
+        case.queue = successor(tx, case).await?;
+    } else if ownership::has_left_queue(case, &cluster_config::settings_of(tx, &owner).await?) {
+        owner.clear();
+    }
+    if !ownership::can_work(tx, &case.domain, &owner).await? {
+        owner.clear();
+    }
+    ownership::set_owner(tx, case, &owner).await?;
+    if case.state == State::Open {
+        replace_absent_owner(tx, case).await?;
+        if !case.owner.is_empty() {
+            ownership::reserve(tx, case, Reservation::Assigned).await?;
+        }
+    }
+    Ok(())
+}
+
+/// The queue that was chosen for the cases of a deleted one, or else that of the case's touchpoint; optional.
+pub(crate) async fn successor(tx: &Tx, case: &Case) -> Result<String> {
+    let chosen = cluster_config::get(tx, &case.queue).await?.successor;
+    for queue in [chosen].into_iter().chain(cluster_config::get(tx, &case.touchpoint).await?.queues.0) {
+        let resource = cluster_config::get(tx, &queue).await?;
+        if resource.domain == case.domain && !resource.deleted {
+            return Ok(queue);
+        }
+    }
+    Ok(String::new())
 }
 
 /// Changes a plain start so that it leads to the case's owner and queue. Call it before the new conversation joins.

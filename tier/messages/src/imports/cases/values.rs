@@ -5,7 +5,7 @@ use crate::accounts::cluster_config::{self, Kind};
 use crate::base::limits::{self, Fields, NAME_MAX, TAG_MAX, TAGS_MAX};
 use crate::cases::row::Case;
 use crate::cases::state::State;
-use crate::cases::{check, content, ownership, participants};
+use crate::cases::{content, ownership, participants, returning};
 use crate::conversations::conversation::Conversation;
 use crate::conversations::threads::{Details, Thread};
 use crate::customers::custom_fields::Entity;
@@ -151,7 +151,7 @@ impl Values {
         case.company.clone_from(&self.company);
         ownership::set_owner(tx, case, &self.owner).await?;
         if !self.state.is_finished() {
-            check::place_quietly(tx, case).await?;
+            returning::place_quietly(tx, case).await?;
         }
         let subject = if self.subject == details.subject { String::new() } else { self.subject.clone() };
         content::write(tx, case, content::Content { subject, fields: self.fields.clone() }).await
