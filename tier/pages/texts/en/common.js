@@ -613,7 +613,7 @@ export const staff = {
   "event.case_queue_deleted": "The queue {name} was deleted. The case is now in: {text}",
   "event.case_queue_deleted.none": "The queue {name} was deleted, so the case needs a new one",
   "event.case_found": "The case was in nobody’s list, and has been put back",
-  "event.import_late_message": "The customer has written in the former help desk",
+  "event.import_late_message": "The customer has written in the previous help desk",
   "event.import_leftovers": "Values that did not fit in the import: {text}",
   "event.case_follow_up": "Follow-up to #{text}",
   "event.case_spam": "{name} marked the case as spam",
