@@ -14,6 +14,8 @@ import { pageData } from "../../released/clients.js";
 
 const WARM_UP_MS = 3_000;
 const COUNTED_MS = 10_000;
+/** Many tasks run once in this time. Where they are much of the cost, a shorter count depends on which of them it meets. */
+const PERIODIC_TASKS_MS = 30_000;
 const AGENTS = 60;
 /** Those who sign in during that time, at the rate of a shift of 2,000 in five minutes. */
 const SHIFT = 67;
@@ -116,7 +118,8 @@ describe("the budget of a peak", needsPostgres, () => {
     await running.printed(/closing/, 180);
     const callers = await waiting();
     assert.ok(callers >= 40, `${callers} callers`);
-    await assertCosts(test, { statements: 20 }, async () => ((await seconds()) * callers) / 60);
+    const minutes = async () => ((await seconds()) * callers) / 60;
+    await assertCosts(test, { statements: 20 }, minutes, () => sleep(PERIODIC_TASKS_MS));
     assert.equal(await waiting(), callers);
     await running.stop("SIGKILL");
   });
